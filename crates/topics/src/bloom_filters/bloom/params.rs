@@ -1,6 +1,5 @@
 //! What the reader may set, and what follows from it for the filters.
 
-use super::scene::CELLS_MAX;
 use crate::bloom_filters::filter::{KINDS, Kind, Rules, Shape};
 use crate::bloom_filters::hashing::Hashing;
 use crate::bloom_filters::sizing::{BITS_MAX, HASHES_MAX};
@@ -188,3 +187,6 @@ pub fn rules(params: &Params) -> Rules {
         undo_kicks: params.on(UNDO_KICKS),
     }
 }
+
+/// With more cells than this, lines to them can't be told apart.
+pub const CELLS_MAX: u32 = 64;

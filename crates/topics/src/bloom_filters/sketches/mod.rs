@@ -12,14 +12,13 @@
 //! ```
 
 pub mod count_min;
-mod free_play;
 pub mod hyperloglog;
 mod params;
-mod scene;
-mod seen;
+mod rules;
 mod show;
+mod spec;
 
-use crate::bloom_filters::hashing::hash;
+use super::hashing::hash;
 use count_min::CountMin;
 use engine::sim::{
     CommandId, Context, Env, Messages, Node, NodeId, Outcome, Packed, ParamSpec, Params, Protocol,
@@ -27,15 +26,14 @@ use engine::sim::{
 };
 use hyperloglog::HyperLogLog;
 use params::REPORT_EVERY;
-pub use seen::{Sample, Seen};
+pub use spec::seen::{Sample, Seen};
 
 /// The protocol.
 pub struct Sketches;
 
 /// Merges the sketches and answers clients.
 pub const COLLECTOR: NodeId = NodeId(0);
-/// How many parts a stream arrives in.
-const PARTS: u64 = 40;
+
 /// Time between two parts.
 const TICK_US: u64 = 100_000;
 /// Decides which keys are in the streams.
@@ -163,41 +161,6 @@ impl Protocol for Sketches {
         let estimate = estimate(reports, ask.0);
         cx.say(|| format!("Its sketches say key {} occurred at most {estimate} times.", ask.0));
         cx.reply(id, Outcome::Done(i64::try_from(estimate).unwrap_or(i64::MAX)));
-    }
-}
-
-impl Report {
-    fn new(shape: Shape) -> Self {
-        Report {
-            shape,
-            events: 0,
-            counters: shape.counts.empty(),
-            registers: shape.distinct.empty(),
-        }
-    }
-
-    /// Whether it has this shape, and can be part of a stream of `total` events.
-    fn fits(&self, shape: Shape, total: u64) -> bool {
-        self.shape == shape && self.events <= total
-    }
-
-    /// Counts the next part of the stream. A sketch can neither change its shape nor forget events,
-    /// so a setting that needs either restarts the stream.
-    fn take_part(&mut self, cx: &mut Cx<'_>) {
-        cx.rule("count an event");
-        let shape = params::shape(cx.params(), cx.me());
-        let total = params::events(cx.params());
-        if !self.fits(shape, total) {
-            cx.say(|| "Its sketches no longer fit the settings: the stream restarts.".to_owned());
-            *self = Report::new(shape);
-        }
-        let upto = (self.events + total.div_ceil(PARTS)).min(total);
-        for event in self.events..upto {
-            let key = key_of(cx.me(), event, shape.keys);
-            shape.counts.add(&mut self.counters, key);
-            shape.distinct.add(&mut self.registers, key);
-        }
-        self.events = upto;
     }
 }
 

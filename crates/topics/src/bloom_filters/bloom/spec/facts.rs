@@ -1,12 +1,11 @@
 //! What captions and goals may refer to in a run of the filters.
 
-use super::message::Message;
-use super::names::{is_absent, label, name};
-use super::params;
 use super::seen::Sample;
-use super::show::{percent_in_use, store, stores};
-use super::state::Volatile;
-use super::{Bloom, Seen};
+use super::{percent_in_use, store, stores};
+use crate::bloom_filters::bloom::message::Message;
+use crate::bloom_filters::bloom::names::{is_absent, label, name};
+use crate::bloom_filters::bloom::state::Volatile;
+use crate::bloom_filters::bloom::{Bloom, Seen, params};
 use crate::bloom_filters::filter::Kind;
 use crate::bloom_filters::keys::Keys;
 use crate::common::text::percent;

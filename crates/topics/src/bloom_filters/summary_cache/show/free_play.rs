@@ -1,8 +1,10 @@
 //! What a fault does to the caches: a digest is only a hint, so a wrong or missing one costs time.
 
-use super::params::ASKED;
-use super::show::caches;
-use super::{ASKED_BY_DIGEST, Message, ORIGIN, SummaryCache, TIMEOUT_US};
+use crate::bloom_filters::summary_cache::params::ASKED;
+use crate::bloom_filters::summary_cache::spec::caches;
+use crate::bloom_filters::summary_cache::{
+    ASKED_BY_DIGEST, Message, ORIGIN, SummaryCache, TIMEOUT_US,
+};
 use crate::common::absence::{absent, lost_anyway, out_of_reach};
 use engine::sim::NodeId;
 use engine::sim::free_play::{Aftermath, Fault};

@@ -1,9 +1,9 @@
 //! What a fault does to the store: filters are lost with its memory, and a "probably present" needs
 //! its file.
 
-use super::params::{FILTERS, PERHAPS_UNTIL_LOADED};
-use super::seen::memory;
-use super::{Lsm, Memory, Message, STORE};
+use crate::bloom_filters::lsm::params::{FILTERS, PERHAPS_UNTIL_LOADED};
+use crate::bloom_filters::lsm::spec::seen::memory;
+use crate::bloom_filters::lsm::{Lsm, Memory, Message, STORE};
 use crate::common::absence::{absent, lost_anyway, out_of_reach};
 use engine::sim::NodeId;
 use engine::sim::free_play::{Aftermath, Fault};

@@ -1,7 +1,7 @@
 //! What an observer sees who knows what every cache holds: which questions were for nothing, and
 //! why.
 
-use super::{Message, ORIGIN, SummaryCache, Volatile};
+use crate::bloom_filters::summary_cache::{Message, ORIGIN, SummaryCache, Volatile};
 use engine::sim::{NodeId, Transition};
 
 /// How a question ended.

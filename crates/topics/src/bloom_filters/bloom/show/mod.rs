@@ -1,15 +1,19 @@
-//! What the filters show: the invariant, node views, and the cells.
+//! What the filters show: node views, and the cells.
 
-use super::charts::{by_functions, by_keys};
-use super::facts::FACTS;
+mod bits;
+mod charts;
+mod free_play;
+mod scene;
+mod tables;
+
 use super::names::name;
+use super::spec::{self, facts, percent_in_use, stores};
 use super::state::{Store, Volatile};
-use super::tables::{beside_theory, inserted, sizes};
-use super::{Bloom, CLIENT, Seen, Timer, free_play};
+use super::{Bloom, CLIENT, Seen, Timer};
 use crate::bloom_filters::filter::{Kind, Shape, buckets_of, cells_of, slots};
 use crate::bloom_filters::keys::Keys;
 use crate::bloom_filters::sizing::{BLOCK_BITS, BUCKET};
-use crate::common::absence::absent;
+use charts::{by_functions, by_keys};
 use engine::sim::free_play::FreePlay;
 use engine::sim::scene::{Scene, Staging};
 use engine::sim::series::number;
@@ -18,30 +22,15 @@ use engine::sim::{
     NodeView, Observe, Params, Probe, Role, Room, Tone, Trace, Transition, Tuning, yes_no,
 };
 use std::ops::Range;
+use tables::{beside_theory, inserted, sizes};
 
 impl Observe for Bloom {
-    const INVARIANTS: &'static [Invariant<Self>] = &[Invariant {
-        name: "no-false-negative",
-        sentence: "A filter never says \u{201c}no\u{201d} to a key that is on disk.",
-        check: |_, ghost| ghost.check(),
-    }];
-    const LIVENESS: &'static [Liveness] = &[Liveness::new(
-        "batches-confirmed",
-        "Every store confirms the client's batch of keys.",
-        |_, _| 1_000_000,
-        |world| match world.cluster::<Self>().memory(CLIENT) {
-            Some(Volatile::Client(client)) => client.waiting.is_empty(),
-            _ => true,
-        },
-    )
-    .behind_when(|world| {
-        absent(world, CLIENT, (0..world.nodes()).map(NodeId))
-            .map(|_| "lookups don't reach a filter")
-    })];
+    const INVARIANTS: &'static [Invariant<Self>] = spec::INVARIANTS;
+    const LIVENESS: &'static [Liveness] = spec::LIVENESS;
     const FREE_PLAY: Option<FreePlay<Self>> =
         Some(FreePlay::new(free_play::consequence, free_play::next_work));
     const TUNING: Tuning = super::params::TUNING;
-    const FACTS: &'static [Fact<Self>] = FACTS;
+    const FACTS: &'static [Fact<Self>] = facts::FACTS;
 
     fn layout(nodes: u16, _: &Params) -> Layout {
         Layout::columns([0..1, 1..nodes])
@@ -109,10 +98,10 @@ impl Observe for Bloom {
     }
     const ROOM: Room = Room::Most;
     fn staging(nodes: u16, params: &Params) -> Staging {
-        super::scene::staging(nodes, params)
+        scene::staging(nodes, params)
     }
     fn scene(cluster: &Cluster<'_, Self>, ghost: &Seen, trace: &Trace, _: u64) -> Scene {
-        super::scene::scene(cluster, ghost, trace)
+        scene::scene(cluster, ghost, trace)
     }
     fn exhibits(cluster: &Cluster<'_, Self>, ghost: &Seen, _: &Trace) -> Vec<Exhibit> {
         let mut exhibits: Vec<Exhibit> =
@@ -128,25 +117,6 @@ impl Observe for Bloom {
         exhibits.push(sizes(cluster.params()).into());
         exhibits
     }
-}
-
-pub fn store<'a>(cluster: &Cluster<'a, Bloom>, id: NodeId) -> Option<&'a Store> {
-    match cluster.memory(id)? {
-        Volatile::Store(store) => Some(store),
-        Volatile::Client(_) => None,
-    }
-}
-
-/// The stores that are up, with how many keys are on disk.
-pub fn stores<'a>(cluster: &Cluster<'a, Bloom>) -> impl Iterator<Item = (NodeId, &'a Store, u64)> {
-    let cluster = *cluster;
-    cluster.ids().filter_map(move |id| Some((id, store(&cluster, id)?, cluster.disk(id)?.len())))
-}
-
-pub fn percent_in_use(store: &Store) -> u64 {
-    let cells = store.filter.cells();
-    let all = u64::from(cells.len().max(1));
-    (u64::from(cells.filled(0, cells.len())) * 100 + all / 2) / all
 }
 
 /// The cells of a filter, and those that the last key looked at.

@@ -1,6 +1,6 @@
 //! What an observer sees who counts every event: how far off the collector's sketches are.
 
-use super::{
+use crate::bloom_filters::sketches::{
     COLLECTOR, Report, Shape, Sketches, Volatile, are_complete, distinct, estimate, key_of,
 };
 use engine::check::statistics::wilson;

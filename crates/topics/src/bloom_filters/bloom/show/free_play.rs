@@ -1,9 +1,9 @@
 //! What a fault does to a filter: its bits are in memory, its keys are on disk, and lookups change neither.
 
-use super::params::{REBUILD_ON_RESTART, inserted, shape};
 use super::scene::is_small;
-use super::show::{percent_in_use, store};
-use super::{Bloom, CLIENT, FIRST_FILTER, Message, Seen, names};
+use crate::bloom_filters::bloom::params::{REBUILD_ON_RESTART, inserted, shape};
+use crate::bloom_filters::bloom::spec::{percent_in_use, store};
+use crate::bloom_filters::bloom::{Bloom, CLIENT, FIRST_FILTER, Message, Seen, names};
 use crate::bloom_filters::filter::Kind;
 use crate::common::absence::{lost_anyway, out_of_reach};
 use crate::common::text::several;

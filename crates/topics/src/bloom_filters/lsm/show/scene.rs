@@ -1,8 +1,8 @@
 //! The way of the last lookup through the files, and how many reads the lookups of absent keys cost.
 
-use super::params::{BITS_PER_KEY, FILTERS, bits_asked};
-use super::seen::{Seen, filter_bytes, last};
-use super::{Lsm, STORE, Visit};
+use crate::bloom_filters::lsm::params::{BITS_PER_KEY, FILTERS, bits_asked};
+use crate::bloom_filters::lsm::spec::seen::{Seen, filter_bytes, last};
+use crate::bloom_filters::lsm::{Lsm, STORE, Visit};
 use crate::common::text::several;
 use engine::sim::scene::{Fill, Knob, Level, Piece, Scene, Seat, Slider, Slots};
 use engine::sim::series::number;

@@ -1,8 +1,8 @@
 //! Where the caches found their objects, and how often they asked each other in vain.
 
-use super::SummaryCache;
-use super::seen::{Ended, Seen};
-use super::show::{caches, denied};
+use crate::bloom_filters::summary_cache::SummaryCache;
+use crate::bloom_filters::summary_cache::spec::seen::{Ended, Seen};
+use crate::bloom_filters::summary_cache::spec::{caches, denied};
 use engine::sim::scene::{Level, Scene, Seat};
 use engine::sim::{Cluster, Tone};
 

@@ -2,13 +2,12 @@
 //! asks for. The client's own lookups have no captions, and are left out.
 
 use super::free_play::cells;
-use super::message::Message;
-use super::names::{is_absent, label, name};
-use super::params::{self, REBUILD_ON_RESTART};
-use super::scene::CELLS_MAX;
-use super::seen::Seen;
-use super::show::store;
-use super::{Bloom, CLIENT, FIRST_FILTER, Store};
+use crate::bloom_filters::bloom::message::Message;
+use crate::bloom_filters::bloom::names::{is_absent, label, name};
+use crate::bloom_filters::bloom::params::{self, CELLS_MAX, REBUILD_ON_RESTART};
+use crate::bloom_filters::bloom::spec::seen::Seen;
+use crate::bloom_filters::bloom::spec::store;
+use crate::bloom_filters::bloom::{Bloom, CLIENT, FIRST_FILTER, Store};
 use crate::bloom_filters::filter::cells_of;
 use crate::common::scene::{arrived, recent, sent};
 use crate::common::text::several;

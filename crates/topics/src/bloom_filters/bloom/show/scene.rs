@@ -1,9 +1,11 @@
 //! A small filter as its [`bits`]. A large one as how full it is, and how often it is wrong.
 
-use super::names::{is_absent, name};
-use super::seen::{Sample, Seen};
-use super::show::stores;
-use super::{Bloom, CLIENT, bits, params};
+use super::bits;
+use crate::bloom_filters::bloom::names::{is_absent, name};
+use crate::bloom_filters::bloom::params::{self, CELLS_MAX};
+use crate::bloom_filters::bloom::spec::seen::{Sample, Seen};
+use crate::bloom_filters::bloom::spec::stores;
+use crate::bloom_filters::bloom::{Bloom, CLIENT};
 use crate::bloom_filters::filter::{Filter, Kind, buckets_of, slots};
 use crate::common::text::{percent, several};
 use engine::sim::scene::{
@@ -11,9 +13,6 @@ use engine::sim::scene::{
 };
 use engine::sim::series::number;
 use engine::sim::{Cluster, Params, Tone, Trace};
-
-/// With more cells than this, lines to them can't be told apart.
-pub const CELLS_MAX: u32 = 64;
 
 pub fn is_small(nodes: u16, params: &Params) -> bool {
     nodes == 2 && params::shape(params, 1).cells <= CELLS_MAX

@@ -1,10 +1,9 @@
 //! The tables of the filters: inserted keys, measured rates beside the theory, and sizes.
 
-use super::names::name;
-use super::params;
-use super::show::stores;
-use super::state::Store;
-use super::{Bloom, Sample, Seen};
+use crate::bloom_filters::bloom::names::name;
+use crate::bloom_filters::bloom::spec::stores;
+use crate::bloom_filters::bloom::state::Store;
+use crate::bloom_filters::bloom::{Bloom, Sample, Seen, params};
 use crate::bloom_filters::filter::{Kind, Shape, buckets_of, cells_of};
 use crate::bloom_filters::hashing::Hashing;
 use crate::bloom_filters::sizing::{self, CELLS_FEW};

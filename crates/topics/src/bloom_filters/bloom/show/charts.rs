@@ -1,9 +1,9 @@
 //! False positive rates as curves: measured, and as the formulas predict them.
 
-use super::params;
-use super::show::{stores, tone};
-use super::state::Store;
-use super::{Bloom, Sample, Seen};
+use super::tone;
+use crate::bloom_filters::bloom::spec::stores;
+use crate::bloom_filters::bloom::state::Store;
+use crate::bloom_filters::bloom::{Bloom, Sample, Seen, params};
 use engine::sim::series::number;
 use engine::sim::{Cluster, Curve, Drawn, Guide, GuideKind, NodeId, Point, Scale, Series};
 

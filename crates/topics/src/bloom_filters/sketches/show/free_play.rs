@@ -1,7 +1,7 @@
 //! What a fault does to the sketches: each report is complete, so the next one makes up for any loss.
 
-use super::seen::reports;
-use super::{COLLECTOR, Sent, Sketches, are_complete};
+use crate::bloom_filters::sketches::spec::seen::reports;
+use crate::bloom_filters::sketches::{COLLECTOR, Sent, Sketches, are_complete};
 use crate::common::absence::{absent, lost_anyway, out_of_reach};
 use engine::sim::free_play::{Aftermath, Fault};
 use engine::sim::series::number;

@@ -1,8 +1,8 @@
 //! What an observer sees who knows the contents of every file: wrong answers, and how many files
 //! were read.
 
-use super::params::{KEYS, bits_asked};
-use super::{Lookup, Lsm, Memory, STORE, Stable, Volatile};
+use crate::bloom_filters::lsm::params::{KEYS, bits_asked};
+use crate::bloom_filters::lsm::{Lookup, Lsm, Memory, STORE, Stable, Volatile};
 use engine::sim::{Cluster, NodeId};
 
 /// Lookups of absent keys under one setting.
@@ -18,7 +18,7 @@ pub struct Sample {
 
 impl Sample {
     /// The share of the reads that the filters of this many files have saved; `None` without lookups.
-    pub(super) fn saved_percent(&self, files: u16) -> Option<u64> {
+    pub fn saved_percent(&self, files: u16) -> Option<u64> {
         let unfiltered = self.lookups * u64::from(files);
         (100 * unfiltered.saturating_sub(self.reads)).checked_div(unfiltered)
     }

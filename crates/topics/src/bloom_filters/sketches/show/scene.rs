@@ -1,8 +1,10 @@
 //! The cells that an estimate comes from, above that estimate and the truth.
 
-use super::seen::{Seen, reports};
-use super::show::{FAR, is_close, truth_of};
-use super::{COLLECTOR, Report, Sketches, are_complete, estimate, shape_of};
+use crate::bloom_filters::sketches::spec::seen::{Seen, reports};
+use crate::bloom_filters::sketches::spec::{FAR, is_close, truth_of};
+use crate::bloom_filters::sketches::{
+    COLLECTOR, Report, Sketches, are_complete, estimate, shape_of,
+};
 use crate::common::scene::{asking, recent};
 use crate::common::text::percent;
 use engine::sim::scene::{Fill, Knob, Level, Piece, Scene, Seat, Slots, Typing};

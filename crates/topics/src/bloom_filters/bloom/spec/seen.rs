@@ -1,8 +1,8 @@
 //! What an observer sees who knows the keys on disk: how often filters err, and whether one denies
 //! a key that is there.
 
-use super::message::Message;
-use super::{Bloom, Volatile, names};
+use crate::bloom_filters::bloom::message::Message;
+use crate::bloom_filters::bloom::{Bloom, Volatile, names};
 use crate::bloom_filters::filter::Shape;
 use crate::bloom_filters::hashing::Hashing;
 use engine::check::statistics::confidence_sequence;
