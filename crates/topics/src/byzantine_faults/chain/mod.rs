@@ -11,21 +11,17 @@
 //! in which it hasn't. Or it hides its blocks, as in Eyal and Sirer, "Majority Is Not Enough: Bitcoin
 //! Mining Is Vulnerable", 2014.
 
-mod attack;
-mod forks;
-mod free_play;
 mod params;
-mod promises;
 mod rules;
-mod scene;
-mod selfish;
 mod show;
+mod spec;
 
-use attack::Attack;
 use engine::sim::sorted::SortedMap;
 use engine::sim::{
     Context, Env, FastForward, Messages, Never, Node, NodeId, ParamSpec, Protocol, Timers,
 };
+use rules::attack::Attack;
+use spec::forks;
 
 type Cx<'a> = Context<'a, Chain>;
 type This<'a> = Node<'a, Chain>;

@@ -11,17 +11,16 @@
 //! of round k counts as *retreat*. A lieutenant that has heard everything does not wait. Nothing
 //! is signed with real keys; a message says whether its signatures would fit.
 
-mod free_play;
 mod params;
 mod path;
-mod promises;
 mod rules;
-mod scene;
 mod show;
+mod spec;
 
 use engine::sim::sorted::SortedMap;
 use engine::sim::{
-    CommandId, Context, Env, Node, NodeId, Outcome, ParamSpec, Params, Protocol, Timers,
+    CommandId, Context, Env, MessageKind, Messages, Node, NodeId, Outcome, ParamSpec, Params,
+    Protocol, Timers, Tone, capital,
 };
 pub use params::Tell;
 use path::Path;
@@ -92,6 +91,39 @@ pub struct Message {
     pub order: Order,
     /// Whether the signatures of all of them would fit, if there are any.
     pub is_genuine: bool,
+}
+
+const COMMAND: MessageKind = MessageKind::request(
+    "Order",
+    "O",
+    Tone::Leader,
+    "The commander tells a lieutenant what to do.",
+);
+const RELAY: MessageKind = MessageKind::request(
+    "Relay",
+    "R",
+    Tone::Candidate,
+    "A lieutenant tells another one what it was told.",
+);
+
+impl Messages for Message {
+    const KINDS: &'static [MessageKind] = &[COMMAND, RELAY];
+
+    fn kind(&self) -> &'static MessageKind {
+        if self.path.before().is_none() { &COMMAND } else { &RELAY }
+    }
+    fn describe(&self) -> String {
+        match self.path.before() {
+            None => format!("Order to {}", self.order),
+            Some(before) => format!("I heard from {before}: {}", self.order),
+        }
+    }
+    fn label(&self) -> String {
+        match self.path.before() {
+            None => capital(&format!("{}!", self.order)),
+            Some(_) => format!("Heard: {}", self.order),
+        }
+    }
 }
 
 /// What generals wait for.

@@ -14,15 +14,15 @@
 //! One replica may lie. No keys are used here: a claim says whether its signatures would fit. A letter
 //! is its own timestamp, so a client that asks again gets the same answer.
 
-mod free_play;
-mod lies;
 mod log;
-mod normal;
 mod params;
-mod promises;
-mod scene;
+mod rules {
+    pub mod lies;
+    pub mod normal;
+    pub mod view_change;
+}
 mod show;
-mod view_change;
+mod spec;
 
 use crate::common::letter::Letter;
 use engine::sim::sorted::SortedMap;
@@ -31,7 +31,7 @@ use engine::sim::{
 };
 use log::{Certificate, Entry, Request, Slot, View};
 pub use params::Append;
-use show::text;
+use rules::{lies, normal, view_change};
 
 type Cx<'a> = Context<'a, Pbft>;
 type This<'a> = Node<'a, Pbft>;
@@ -196,7 +196,7 @@ impl Protocol for Pbft {
     type Message = Message;
     type Timer = Patience;
     type Command = Append;
-    type Ghost = promises::Ghost;
+    type Ghost = spec::Ghost;
 
     const PARAMS: &'static [ParamSpec] = params::PARAMS;
 
@@ -261,4 +261,9 @@ impl Protocol for Pbft {
         }
         normal::handle_request(node, *letter, cx);
     }
+}
+
+fn text(letters: &[Letter]) -> String {
+    let letters: String = letters.iter().map(Letter::to_string).collect();
+    format!("\u{201c}{letters}\u{201d}")
 }

@@ -1,53 +1,20 @@
-//! What the generals show: messages in words, the two conditions, facts, and what each one weighed.
+//! What the generals show: node views, and what each one weighed.
 
-use super::params::{self, SIGNED};
+mod free_play;
+mod scene;
+
 use super::path::Path;
 use super::rules::weigh;
-use super::{COMMANDER, Message, Oral, Order, Plan, Stable, Timer, free_play, promises};
+use super::spec::{self, Seen};
+use super::{COMMANDER, Message, Oral, Order, Plan, Stable, Timer, params};
 use crate::byzantine_faults::theory::oral_messages;
 use engine::sim::free_play::FreePlay;
 use engine::sim::scene::{Scene, Seats, Staging};
 use engine::sim::{
-    Acted, Actor, Assumption, Bindings, Broken, Cast, Cell, Cluster, EventMark, Exhibit, Fact,
-    Figure, Invariant, Item, ItemKind, Items, Layout, Ledger, LedgerRow, Liveness, MessageId,
-    MessageKind, Messages, NodeId, NodeView, Observation, Observe, Params, Role, Shape, Tone,
-    Trace, Tuning, capital, list, yes_no,
+    Actor, Assumption, Cast, Cell, Cluster, EventMark, Exhibit, Fact, Figure, Invariant, Item,
+    ItemKind, Items, Layout, Ledger, LedgerRow, Liveness, NodeId, NodeView, Observe, Params, Role,
+    Shape, Tone, Trace, Tuning, list, yes_no,
 };
-
-type Seen<'a> = Observation<'a, Oral>;
-
-const COMMAND: MessageKind = MessageKind::request(
-    "Order",
-    "O",
-    Tone::Leader,
-    "The commander tells a lieutenant what to do.",
-);
-const RELAY: MessageKind = MessageKind::request(
-    "Relay",
-    "R",
-    Tone::Candidate,
-    "A lieutenant tells another one what it was told.",
-);
-
-impl Messages for Message {
-    const KINDS: &'static [MessageKind] = &[COMMAND, RELAY];
-
-    fn kind(&self) -> &'static MessageKind {
-        if self.path.before().is_none() { &COMMAND } else { &RELAY }
-    }
-    fn describe(&self) -> String {
-        match self.path.before() {
-            None => format!("Order to {}", self.order),
-            Some(before) => format!("I heard from {before}: {}", self.order),
-        }
-    }
-    fn label(&self) -> String {
-        match self.path.before() {
-            None => capital(&format!("{}!", self.order)),
-            Some(_) => format!("Heard: {}", self.order),
-        }
-    }
-}
 
 pub(super) fn tone(order: Order) -> Tone {
     match order {
@@ -72,45 +39,12 @@ fn item(order: Option<Order>) -> Item {
 
 impl Observe for Oral {
     const TUNING: Tuning = params::TUNING;
-    const INVARIANTS: &'static [Invariant<Self>] = &[
-        Invariant {
-            name: "ic1",
-            sentence: "All loyal lieutenants obey the same order (IC1).",
-            check: |cluster, ()| {
-                let mut all = decisions(cluster);
-                let Some((one, order)) = all.next() else { return Ok(()) };
-                let Some((other, differs)) = all.find(|(_, other)| *other != order) else {
-                    return Ok(());
-                };
-                Err(Broken {
-                    nodes: vec![one, other],
-                    says: format!("Node {one} decides to {order}, and node {other} to {differs}."),
-                })
-            },
-        },
-        Invariant {
-            name: "ic2",
-            sentence: "If the commander is loyal, every loyal lieutenant obeys its order (IC2).",
-            check: |cluster, ()| {
-                let order = loyal(cluster, COMMANDER).and_then(|commander| commander.decided);
-                let Some(order) = order else { return Ok(()) };
-                match decisions(cluster).find(|(_, decided)| *decided != order) {
-                    None => Ok(()),
-                    Some((node, decided)) => Err(Broken {
-                        nodes: vec![COMMANDER, node],
-                        says: format!(
-                            "The loyal commander says {order}, and loyal node {node} decides to {decided}."
-                        ),
-                    }),
-                }
-            },
-        },
-    ];
+    const INVARIANTS: &'static [Invariant<Self>] = spec::INVARIANTS;
     const FREE_PLAY: Option<FreePlay<Self>> =
         Some(FreePlay::new(free_play::consequence, free_play::next_work));
-    const FACTS: &'static [Fact<Self>] = FACTS;
-    const ASSUMPTIONS: &'static [Assumption] = promises::ASSUMPTIONS;
-    const LIVENESS: &'static [Liveness] = promises::LIVENESS;
+    const FACTS: &'static [Fact<Self>] = spec::FACTS;
+    const ASSUMPTIONS: &'static [Assumption] = spec::ASSUMPTIONS;
+    const LIVENESS: &'static [Liveness] = spec::LIVENESS;
     const ITEMS: &'static [ItemKind] = &[ORDER];
 
     fn holds(cluster: &Cluster<'_, Self>, node: NodeId) -> Vec<Items> {
@@ -169,74 +103,11 @@ impl Observe for Oral {
         Staging::default().seats(seats).grows(true).has_knobs(true)
     }
     fn scene(cluster: &Cluster<'_, Self>, _: &Self::Ghost, _: &Trace, _: u64) -> Scene {
-        super::scene::scene(cluster)
+        scene::scene(cluster)
     }
     fn exhibits(cluster: &Cluster<'_, Self>, (): &(), _: &Trace) -> Vec<Exhibit> {
         vec![heard(cluster).into(), price(cluster).into()]
     }
-}
-
-/// What is on the disk of a general, if it is loyal.
-pub(super) fn loyal<'a>(cluster: &Cluster<'a, Oral>, node: NodeId) -> Option<&'a Stable> {
-    let is_traitor = params::is_traitor(cluster.params(), cluster.nodes(), node);
-    cluster.disk(node).filter(|_| !is_traitor)
-}
-
-/// What loyal lieutenants have decided.
-pub(super) fn decisions(cluster: &Cluster<'_, Oral>) -> impl Iterator<Item = (NodeId, Order)> {
-    let lieutenants = cluster.ids().filter(|node| *node != COMMANDER);
-    lieutenants.filter_map(move |node| Some((node, loyal(cluster, node)?.decided?)))
-}
-
-const FACTS: &[Fact<Oral>] = &[
-    Fact::milestone("order-given", "Node {node} gives the order.", |seen| {
-        let Acted { node, before, after } = seen.acted()?;
-        let has_ordered = before.stable.decided.is_none() && after.stable.decided.is_some();
-        (node == COMMANDER && has_ordered).then(|| Bindings::node(node))
-    }),
-    Fact::detail("lie-told", "Node {node} tells node {other}: {order}. That is a lie.", |seen| {
-        let (id, message) = seen.sent().find(|(id, message)| is_lie(seen, *id, message))?;
-        Some(
-            Bindings::nodes([id.from, id.to])
-                .with("node", id.from)
-                .with("other", id.to)
-                .with("order", message.order),
-        )
-    }),
-    Fact::milestone(
-        "forgery-found",
-        "Node {node} ignores a message: a signature is invalid.",
-        |seen| {
-            let (id, message) = seen.delivered()?;
-            (seen.params().on(SIGNED) && !message.is_genuine).then(|| Bindings::node(id.to))
-        },
-    ),
-    Fact::detail("decided", "Node {node} decides to {order}.", |seen| {
-        let Acted { node, before, after } = seen.acted()?;
-        let order = after.stable.decided.filter(|_| before.stable.decided.is_none())?;
-        (node != COMMANDER).then(|| Bindings::node(node).with("order", order))
-    }),
-    Fact::milestone("all-agree", "All loyal lieutenants decide to {order}.", |seen| {
-        let is_loyal = |node: &NodeId| *node != COMMANDER && loyal(seen, *node).is_some();
-        let all: Vec<(NodeId, Order)> = decisions(seen).collect();
-        let (_, order) = *all.first()?;
-        let do_agree = all.iter().all(|(_, other)| *other == order);
-        let have_all_decided = all.len() == seen.ids().filter(is_loyal).count();
-        // One alone agrees with nobody.
-        (do_agree && have_all_decided && all.len() > 1).then(|| {
-            let nodes = all.iter().map(|(node, _)| *node);
-            Bindings::nodes(nodes).with("order", order)
-        })
-    }),
-];
-
-/// Whether the sender says something else than what it heard, or than what it decided as commander.
-fn is_lie(seen: &Seen<'_>, id: MessageId, message: &Message) -> bool {
-    let truth = seen.disk(id.from).and_then(|sender| match message.path.before() {
-        None => sender.decided,
-        Some(before) => sender.heard.get(&before).copied().flatten(),
-    });
-    truth.is_some_and(|truth| truth != message.order)
 }
 
 /// A row for each lieutenant: whom it heard, and what it takes that general to have been told.

@@ -1,8 +1,9 @@
 //! The normal case, a function a rule, with the words of the paper (§4.2 and §4.3) above it.
 
-use super::log::{Request, Slot, Stage, View, vote};
-use super::params::{CHECKPOINT_EVERY, COMMIT_PHASE, PATIENCE, quorum};
-use super::{Cx, Message, Patience, Proposal, Stable, This, lies, primary};
+use super::lies;
+use crate::byzantine_faults::pbft::log::{Request, Slot, Stage, View, vote};
+use crate::byzantine_faults::pbft::params::{CHECKPOINT_EVERY, COMMIT_PHASE, PATIENCE, quorum};
+use crate::byzantine_faults::pbft::{Cx, Message, Patience, Proposal, Stable, This, primary};
 use crate::common::letter::Letter;
 use engine::sim::{NodeId, Outcome};
 

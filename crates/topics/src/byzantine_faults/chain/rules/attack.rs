@@ -3,9 +3,9 @@
 //! The attacker pays once it has a block in hand that nobody knows, and succeeds when its chain is
 //! longer than the others'. That is the race of Rosenfeld's formula (`theory::reversal`).
 
-use super::params::{self, CONFIRMATIONS};
-use super::rules::{branch, tell};
-use super::{Block, Cx, Stable};
+use super::{branch, tell};
+use crate::byzantine_faults::chain::params::{self, CONFIRMATIONS};
+use crate::byzantine_faults::chain::{Block, Cx, Stable};
 use engine::sim::sorted::SortedMap;
 
 /// An attacker with less than half of the work gives up when it is this many blocks behind.

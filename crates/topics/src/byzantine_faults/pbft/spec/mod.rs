@@ -1,8 +1,10 @@
-//! What PBFT takes for granted, what its replicas have written, and by when a request is executed.
+//! What PBFT promises: invariants, liveness, and assumptions.
 
-use super::lies::NOTHING;
-use super::log::Committed;
-use super::params::{CHECKPOINT_EVERY, LIAR, LIES, PATIENCE, QUORUM, is_liar, quorum};
+pub mod facts;
+
+use super::log::{Committed, Entry, Stage};
+use super::params::{AGREEMENT, CHECKPOINT_EVERY, LIAR, LIES, PATIENCE, QUORUM, is_liar, quorum};
+use super::rules::lies::NOTHING;
 use super::{Pbft, Stable};
 use crate::byzantine_faults::theory::tolerated;
 use crate::common::absence::absent;
@@ -10,11 +12,23 @@ use crate::common::reach::why_no_quorum;
 use crate::common::sources::FIXED_SETTING;
 use engine::sim::sorted::SortedMap;
 use engine::sim::{
-    Assumption, Broken, Choice, Cluster, Liveness, NodeId, Params, Status, Transition, World,
+    Assumption, Broken, Choice, Cluster, Invariant, Liveness, NodeId, Params, Status, Transition,
+    World,
 };
 
 const PAPER: &str = "Castro and Liskov 1999, sections 2 and 3";
 const EXECUTED: &str = "requests-executed";
+
+/// The time for a request is that of this many doublings of the patience.
+const DOUBLINGS: u32 = 7;
+/// With fewer doublings at the last fault, that time is enough for three views that fail.
+const GROWN: u32 = 4;
+
+pub const INVARIANTS: &[Invariant<Pbft>] = &[Invariant {
+    name: AGREEMENT,
+    sentence: "No two correct replicas commit different requests with the same number.",
+    check: |cluster, ghost| ghost.committed.agree().and_then(|()| texts_agree(cluster)),
+}];
 
 pub const ASSUMPTIONS: &[Assumption] = &[
     Assumption::given(
@@ -60,11 +74,6 @@ pub const ASSUMPTIONS: &[Assumption] = &[
     )
     .except(|world, node| is_liar(world.params(), node)),
 ];
-
-/// The time for a request is that of this many doublings of the patience.
-const DOUBLINGS: u32 = 7;
-/// With fewer doublings at the last fault, that time is enough for three views that fail.
-const GROWN: u32 = 4;
 
 pub const LIVENESS: &[Liveness] = &[Liveness::new(
     EXECUTED,
@@ -193,7 +202,7 @@ fn are_executed(world: &World) -> bool {
 }
 
 /// Of two texts, one continues the other. This also covers slots that a checkpoint has replaced.
-pub fn texts_agree(cluster: &Cluster<'_, Pbft>) -> Result<(), Broken> {
+fn texts_agree(cluster: &Cluster<'_, Pbft>) -> Result<(), Broken> {
     let longest = correct(*cluster).max_by_key(|(_, disk)| disk.text.len());
     let Some((one, longest)) = longest else { return Ok(()) };
     match correct(*cluster).find(|(_, disk)| !longest.text.starts_with(&disk.text)) {
@@ -202,5 +211,22 @@ pub fn texts_agree(cluster: &Cluster<'_, Pbft>) -> Result<(), Broken> {
             nodes: vec![one, other],
             says: "Two correct replicas have executed different requests.".to_owned(),
         }),
+    }
+}
+
+fn is_committed(entry: &Entry) -> bool {
+    entry.stage == Stage::Committed
+}
+
+pub fn observe(Ghost { committed, growth }: &mut Ghost, seen: &Transition<'_, Pbft>) {
+    growth.observe(seen);
+    let correct = seen.actor().filter(|node| !is_liar(seen.params(), *node));
+    let Some((node, disk)) = correct.and_then(|node| Some((node, seen.disk(node)?))) else {
+        return;
+    };
+    for ((slot, _), entry) in disk.log.iter().filter(|(_, entry)| is_committed(entry)) {
+        if let Some(request) = entry.request {
+            committed.note(*slot, request, node);
+        }
     }
 }

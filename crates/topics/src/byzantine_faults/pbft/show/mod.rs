@@ -1,29 +1,22 @@
-//! What PBFT shows: the invariant, facts, node views, and the certificates of each slot and view.
+//! What PBFT shows: node views, and the certificates of each slot and view.
 
-use super::lies::NOTHING;
+mod free_play;
+mod scene;
+
 use super::log::{Entry, Request, Slot, Stage, View};
-use super::params::{AGREEMENT, LIES, is_liar, quorum};
-use super::promises::Ghost;
-use super::view_change::min_s;
-use super::{
-    Message, Opening, Patience, Pbft, Proposal, Stable, Volatile, free_play, primary, promises,
-};
+use super::params::{LIES, is_liar, quorum};
+use super::rules::lies::NOTHING;
+use super::spec::facts::{self, Seen};
+use super::spec::{self, Ghost};
+use super::{Message, Patience, Pbft, Stable, Volatile, text};
 use crate::byzantine_faults::theory;
-use crate::common::letter::Letter;
 use engine::sim::free_play::FreePlay;
 use engine::sim::scene::{Board, Scene, Seats, Staging};
 use engine::sim::{
-    Acted, Actor, Assumption, Bindings, Cast, Cell, Cluster, EventMark, Exhibit, Fact, Figure,
-    Invariant, Item, ItemKind, Items, Ledger, LedgerRow, Liveness, NodeId, NodeView, Observation,
-    Observe, Params, Role, Tone, Trace, Transition, Tuning, list,
+    Actor, Assumption, Cast, Cell, Cluster, EventMark, Exhibit, Fact, Figure, Invariant, Item,
+    ItemKind, Items, Ledger, LedgerRow, Liveness, NodeId, NodeView, Observe, Params, Role, Tone,
+    Trace, Transition, Tuning, list,
 };
-
-type Seen<'a> = Observation<'a, Pbft>;
-
-pub fn text(letters: &[Letter]) -> String {
-    let letters: String = letters.iter().map(Letter::to_string).collect();
-    format!("\u{201c}{letters}\u{201d}")
-}
 
 pub(super) fn tone(request: Request) -> Tone {
     match request {
@@ -48,16 +41,10 @@ fn item(request: Request) -> Item {
 
 impl Observe for Pbft {
     const TUNING: Tuning = super::params::TUNING;
-    const INVARIANTS: &'static [Invariant<Self>] = &[Invariant {
-        name: AGREEMENT,
-        sentence: "No two correct replicas commit different requests with the same number.",
-        check: |cluster, ghost| {
-            ghost.committed.agree().and_then(|()| promises::texts_agree(cluster))
-        },
-    }];
-    const FACTS: &'static [Fact<Self>] = FACTS;
-    const ASSUMPTIONS: &'static [Assumption] = promises::ASSUMPTIONS;
-    const LIVENESS: &'static [Liveness] = promises::LIVENESS;
+    const INVARIANTS: &'static [Invariant<Self>] = spec::INVARIANTS;
+    const FACTS: &'static [Fact<Self>] = facts::FACTS;
+    const ASSUMPTIONS: &'static [Assumption] = spec::ASSUMPTIONS;
+    const LIVENESS: &'static [Liveness] = spec::LIVENESS;
     const FREE_PLAY: Option<FreePlay<Self>> =
         Some(FreePlay::new(free_play::consequence, free_play::next_work));
     const ITEMS: &'static [ItemKind] = &[REQUESTS];
@@ -85,17 +72,8 @@ impl Observe for Pbft {
         };
         vec![Items::new(&REQUESTS, requests, item)]
     }
-    fn observe(Ghost { committed, growth }: &mut Ghost, seen: &Transition<'_, Self>) {
-        growth.observe(seen);
-        let correct = seen.actor().filter(|node| !is_liar(seen.params(), *node));
-        let Some((node, disk)) = correct.and_then(|node| Some((node, seen.disk(node)?))) else {
-            return;
-        };
-        for ((slot, _), entry) in disk.log.iter().filter(|(_, entry)| is_committed(entry)) {
-            if let Some(request) = entry.request {
-                committed.note(*slot, request, node);
-            }
-        }
+    fn observe(ghost: &mut Ghost, seen: &Transition<'_, Self>) {
+        spec::observe(ghost, seen);
     }
 
     fn cast(_: u16, _: &Params) -> Cast {
@@ -161,145 +139,11 @@ impl Observe for Pbft {
         Staging::default().seats(Seats::Outside(160, 44)).board(Board::Below(34)).has_knobs(true)
     }
     fn scene(cluster: &Cluster<'_, Self>, _: &Self::Ghost, trace: &Trace, now_us: u64) -> Scene {
-        super::scene::scene(cluster, trace, now_us)
+        scene::scene(cluster, trace, now_us)
     }
     fn exhibits(cluster: &Cluster<'_, Self>, _: &Ghost, _: &Trace) -> Vec<Exhibit> {
         vec![certificates(cluster).into(), price(cluster).into()]
     }
-}
-
-fn is_committed(entry: &Entry) -> bool {
-    entry.stage == Stage::Committed
-}
-
-const FACTS: &[Fact<Pbft>] = &[
-    Fact::milestone(
-        "two-stories",
-        "Node {node} gives slot {slot} to {request}, and also to {other_request}.",
-        |seen| {
-            let told = |(_, message): (_, &Message)| match message {
-                Message::PrePrepare(proposal) => Some(*proposal),
-                _ => None,
-            };
-            let node = seen.actor()?;
-            let first = seen.sent().find_map(told)?;
-            let is_other =
-                |other: &Proposal| other.slot == first.slot && other.request != first.request;
-            let other = seen.sent().filter_map(told).find(is_other)?;
-            Some(about(node, first).with("other_request", other.request))
-        },
-    ),
-    Fact::detail("request-numbered", "Node {node} gives {request} number {slot}.", |seen| {
-        seen.sent().find_map(|(id, message)| match message {
-            Message::PrePrepare(proposal) => Some(about(id.from, *proposal)),
-            _ => None,
-        })
-    }),
-    Fact::detail("prepared", "Node {node} knows that a quorum was told {request}.", |seen| {
-        reached(seen, Stage::Prepared)
-    }),
-    Fact::milestone(
-        "request-committed",
-        "Slot {slot} holds {request}: a correct replica has committed it.",
-        |seen| {
-            let (slot, request) = seen.ghost().committed.last()?;
-            Some(Bindings::default().with("slot", slot).with("request", request))
-        },
-    ),
-    Fact::milestone("all-executed", "All correct replicas have written {text}.", |seen| {
-        let mut correct = seen.ids().filter(|node| !is_liar(seen.params(), *node));
-        let written = &seen.disk(correct.next()?)?.text;
-        let do_agree =
-            correct.all(|node| seen.disk(node).is_some_and(|disk| disk.text == *written));
-        (do_agree && !written.is_empty()).then(|| Bindings::default().with("text", text(written)))
-    }),
-    Fact::milestone("view-left", "Node {node} wants another primary, and view {view}.", |seen| {
-        let Acted { node, before, after } = seen.acted()?;
-        let has_left = after.stable.is_changing && after.stable.view > before.stable.view;
-        has_left.then(|| Bindings::node(node).with("view", after.stable.view))
-    }),
-    Fact::milestone("view-began", "Node {node} is the primary of view {view}.", |seen| {
-        let Acted { node, before, after } = seen.acted()?;
-        let has_begun = after.stable.is_primary && !before.stable.is_primary;
-        has_begun.then(|| Bindings::node(node).with("view", after.stable.view))
-    }),
-    Fact::milestone(
-        "carried-over",
-        "{request} may be executed already, so view {view} keeps it in slot {slot}.",
-        |seen| {
-            let (node, opening) = opened(seen)?;
-            let is_real = |(_, request): &&(Slot, Request)| *request != Request::Null;
-            let (slot, request) = opening.proposals.iter().find(is_real)?;
-            let proposal = Proposal { view: opening.view, slot: *slot, request: *request };
-            Some(about(node, proposal).with("view", opening.view))
-        },
-    ),
-    Fact::milestone(
-        "gap-filled",
-        "Nobody in this view change has prepared slot {slot}, so it gets a null request.",
-        |seen| {
-            let (node, opening) = opened(seen)?;
-            let null = opening.proposals.iter().find(|(_, request)| *request == Request::Null)?;
-            Some(Bindings::node(node).with("slot", null.0))
-        },
-    ),
-    Fact::milestone(
-        "gap-left",
-        "View {view} has nothing for slot {slot}, and goes on after it.",
-        |seen| {
-            let (node, opening) = opened(seen)?;
-            let from = min_s(&opening.changes);
-            let (gap, _) =
-                (from + 1..).zip(&opening.proposals).find(|(slot, (other, _))| slot != other)?;
-            Some(Bindings::node(node).with("view", opening.view).with("slot", gap))
-        },
-    ),
-    Fact::milestone(
-        "new-view-refused",
-        "Node {node} refuses the new view: its primary lies about what to keep.",
-        |seen| {
-            let Acted { node, before, after } = seen.acted()?;
-            let (_, Message::NewView(opening)) = seen.delivered()? else { return None };
-            let has_refused =
-                before.stable.view <= opening.view && after.stable.view > opening.view;
-            has_refused.then(|| Bindings::node(node))
-        },
-    ),
-    Fact::detail("checkpoint-stable", "Node {node} forgets how it reached slot {slot}.", |seen| {
-        let Acted { node, before, after } = seen.acted()?;
-        let slot = after.stable.checkpoint;
-        (slot > before.stable.checkpoint).then(|| Bindings::node(node).with("slot", slot))
-    }),
-    Fact::milestone(
-        "disagreement",
-        "Two correct replicas have committed different requests in one slot.",
-        |seen| seen.ghost().committed.agree().is_err().then(Bindings::default),
-    ),
-];
-
-fn about(node: NodeId, proposal: Proposal) -> Bindings {
-    Bindings::node(node).with("slot", proposal.slot).with("request", proposal.request)
-}
-
-/// In this step a slot came so far at the acting node, or farther.
-fn reached(seen: &Seen<'_>, stage: Stage) -> Option<Bindings> {
-    let Acted { node, before, after } = seen.acted()?;
-    let was =
-        |key: &(Slot, View)| before.stable.log.get(key).map_or(Stage::Rumored, |entry| entry.stage);
-    let mut log = after.stable.log.iter();
-    let ((slot, view), entry) =
-        log.find(|(key, entry)| entry.stage >= stage && was(key) < stage)?;
-    Some(about(node, Proposal { slot: *slot, view: *view, request: entry.request? }))
-}
-
-/// In this step that node began a view.
-fn opened<'a>(seen: &Seen<'a>) -> Option<(NodeId, &'a Opening)> {
-    seen.sent().find_map(|(id, message)| match message {
-        Message::NewView(opening) if id.from == primary(opening.view, seen.nodes()) => {
-            Some((id.from, opening))
-        }
-        _ => None,
-    })
 }
 
 /// The most rows of the table: the last ones.

@@ -4,8 +4,8 @@
 //! work of the others worthless.
 
 use super::attack::{State, publish};
-use super::rules::{branch, tell};
-use super::{Block, Cx, Stable};
+use super::{branch, tell};
+use crate::byzantine_faults::chain::{Block, Cx, Stable};
 
 /// The miner has found a block. It stays secret, unless both branches are known and equally long: then
 /// it decides which one wins.

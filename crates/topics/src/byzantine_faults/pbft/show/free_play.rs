@@ -1,9 +1,9 @@
 //! What a fault does to PBFT: a quorum goes on, the view changes, or too few are left for either.
 
-use super::log::{Stage, View};
-use super::params::{is_liar, quorum};
-use super::promises::{Ghost, blocked_change, correct, voters};
-use super::{Append, Message, Pbft, Proposal, Stable, primary};
+use crate::byzantine_faults::pbft::log::{Stage, View};
+use crate::byzantine_faults::pbft::params::{is_liar, quorum};
+use crate::byzantine_faults::pbft::spec::{Ghost, blocked_change, correct, voters};
+use crate::byzantine_faults::pbft::{Append, Message, Pbft, Proposal, Stable, primary};
 use crate::common::absence::{absent, lost_anyway, present, repaired};
 use crate::common::letter::Letter;
 use engine::sim::free_play::{Aftermath, Ask, Fault, Work};

@@ -4,9 +4,9 @@
 //! As primary it tells each backup one of two stories and stands by it. Nothing that it could say
 //! beyond that would count: a backup takes one request for a slot, and votes for that only.
 
-use super::log::{Certificate, Request, Slot};
-use super::params::{LIES, is_liar};
-use super::{Cx, Message, Opening, Proposal, Stable};
+use crate::byzantine_faults::pbft::log::{Certificate, Request, Slot};
+use crate::byzantine_faults::pbft::params::{LIES, is_liar};
+use crate::byzantine_faults::pbft::{Cx, Message, Opening, Proposal, Stable};
 use crate::common::letter::Letter;
 
 const BY_NUMBER: usize = 1;

@@ -1,10 +1,10 @@
 //! How many blocks each miner has given up. Miners forget old blocks, so after a long partition only
 //! an observer still knows where the branches parted.
 
-use super::attack::mined_on;
-use super::params::share_percent;
-use super::rules::{KEPT, common_height};
-use super::{Block, Chain, Stable};
+use crate::byzantine_faults::chain::params::share_percent;
+use crate::byzantine_faults::chain::rules::attack::mined_on;
+use crate::byzantine_faults::chain::rules::{KEPT, common_height};
+use crate::byzantine_faults::chain::{Block, Chain, Stable};
 use engine::sim::{NodeId, Transition};
 
 /// Chains are compared once in this many blocks, well before a new fork is forgotten.

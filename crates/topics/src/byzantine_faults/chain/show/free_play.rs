@@ -1,7 +1,7 @@
 //! What a fault does to the chain: mining slows down, the chain forks, or a miner catches up.
 
-use super::params::{LONGEST_CHAIN, share};
-use super::{Block, Chain, Message};
+use crate::byzantine_faults::chain::params::{LONGEST_CHAIN, share};
+use crate::byzantine_faults::chain::{Block, Chain, Message};
 use crate::common::absence::{absent, lost_anyway};
 use crate::common::text::{percent, several};
 use engine::sim::free_play::{Aftermath, Fault};

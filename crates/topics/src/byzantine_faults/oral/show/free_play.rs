@@ -1,10 +1,10 @@
 //! What a fault does to the loyal lieutenants' decision: a missing message counts as *retreat*.
 
-use super::params::{self, SIGNED};
-use super::path::Path;
-use super::rules::weigh;
-use super::show::{decisions, loyal};
-use super::{COMMANDER, Oral, Order, Stable};
+use crate::byzantine_faults::oral::params::{self, SIGNED};
+use crate::byzantine_faults::oral::path::Path;
+use crate::byzantine_faults::oral::rules::weigh;
+use crate::byzantine_faults::oral::spec::{decisions, loyal};
+use crate::byzantine_faults::oral::{COMMANDER, Oral, Order, Stable};
 use crate::common::absence::{absent, lost_anyway, named, repaired};
 use engine::sim::free_play::{Aftermath, Fault, Work};
 use engine::sim::{Cluster, NodeId};

@@ -1,9 +1,10 @@
 //! What each general was told, and by whom, or the lies that the reader has planned for it.
 
-use super::path::Path;
-use super::rules::weigh;
-use super::show::{decisions, loyal, tone};
-use super::{COMMANDER, Oral, Order, params};
+use super::tone;
+use crate::byzantine_faults::oral::path::Path;
+use crate::byzantine_faults::oral::rules::weigh;
+use crate::byzantine_faults::oral::spec::{decisions, loyal};
+use crate::byzantine_faults::oral::{COMMANDER, Oral, Order, params};
 use crate::common::scene::{asking, color_messages};
 use engine::sim::scene::{Cargo, Fill, Knob, Piece, Scene, Seat, Slots};
 use engine::sim::{Cluster, NodeId, Tone};

@@ -1,11 +1,16 @@
 //! The change of view, a function a rule, with the words of the paper (§4.4) above it.
 
-use super::log::{Certificate, Request, Slot, Stage};
+use super::lies;
 use super::normal::{
     answer_clients, mind_the_time, note, number_requests, patience_us, prepare, settle,
 };
-use super::params::{CHECK_CERTIFICATES, CHECK_NEW_VIEW, NULL_REQUESTS, quorum};
-use super::{Change, Cx, Message, Opening, Patience, Proposal, Stable, This, lies, primary};
+use crate::byzantine_faults::pbft::log::{Certificate, Request, Slot, Stage};
+use crate::byzantine_faults::pbft::params::{
+    CHECK_CERTIFICATES, CHECK_NEW_VIEW, NULL_REQUESTS, quorum,
+};
+use crate::byzantine_faults::pbft::{
+    Change, Cx, Message, Opening, Patience, Proposal, Stable, This, primary,
+};
 use crate::byzantine_faults::theory::tolerated;
 use crate::common::letter::Letter;
 use engine::sim::{NodeId, Params};

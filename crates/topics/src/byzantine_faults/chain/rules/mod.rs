@@ -1,7 +1,10 @@
 //! The rules, one function each, with the words of Nakamoto's paper above it.
 
+pub mod attack;
+mod selfish;
+
 use super::params::{self, INTERVAL, LONGEST_CHAIN, Strategy};
-use super::{Block, BlockId, Cx, Message, Mining, Stable, attack, selfish};
+use super::{Block, BlockId, Cx, Message, Mining, Stable};
 use engine::sim::NodeId;
 use engine::sim::hash::stable_hash;
 

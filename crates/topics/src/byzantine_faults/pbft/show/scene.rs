@@ -1,10 +1,10 @@
 //! The certificate that each replica is filling, or its wait for the primary. Below them, the three
 //! phases, or the last view change.
 
-use super::log::{Entry, Request, Slot, Stage, View};
-use super::params::{QUORUM, is_liar, quorum};
-use super::show::tone;
-use super::{Message, Patience, Pbft, Stable, primary};
+use super::tone;
+use crate::byzantine_faults::pbft::log::{Entry, Request, Slot, Stage, View};
+use crate::byzantine_faults::pbft::params::{QUORUM, is_liar, quorum};
+use crate::byzantine_faults::pbft::{Message, Patience, Pbft, Stable, primary};
 use crate::byzantine_faults::theory::tolerated;
 use crate::common::scene::{asking, color_messages, dress_nodes, places, ran_for_us, time_left};
 use crate::common::text::{seconds, whole_ms};

@@ -1,9 +1,9 @@
 //! The chain on which most miners build, and below it a branch that competes with it or has lost.
 
-use super::attack::{State, mined_on};
-use super::params::{Strategy, strategy};
-use super::rules::{KEPT, branch, common_height};
-use super::{Block, BlockId, Chain, Message, Stable};
+use crate::byzantine_faults::chain::params::{Strategy, strategy};
+use crate::byzantine_faults::chain::rules::attack::{State, mined_on};
+use crate::byzantine_faults::chain::rules::{KEPT, branch, common_height};
+use crate::byzantine_faults::chain::{Block, BlockId, Chain, Message, Stable};
 use crate::common::scene::{hue, meaning, sent};
 use engine::sim::scene::{Fill, Lanes, Piece, Pin, Scene, Seat};
 use engine::sim::{Cluster, NodeId, Tone, Trace};
