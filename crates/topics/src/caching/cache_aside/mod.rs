@@ -5,14 +5,10 @@
 //!   change   Update ─▶ database,   Delete ─▶ cache,   confirm
 //! ```
 
-mod cost;
-mod facts;
-mod free_play;
 mod params;
-mod promises;
 mod rules;
-mod scene;
 mod show;
+mod spec;
 
 use super::{CACHE, DATABASE};
 use engine::sim::sorted::SortedMap;
@@ -161,7 +157,7 @@ impl Protocol for CacheAside {
     type Message = Message;
     type Timer = Timer;
     type Command = Command;
-    type Ghost = promises::Audit;
+    type Ghost = spec::Audit;
 
     const PARAMS: &'static [ParamSpec] = params::PARAMS;
 

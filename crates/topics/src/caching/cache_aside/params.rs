@@ -1,6 +1,6 @@
 //! What the reader may set, and what a client may ask.
 
-use super::promises::FRESH_READS;
+use super::spec::FRESH_READS;
 use engine::sim::tuning::{SIZE, Tuning};
 use engine::sim::{Commands, Request, params};
 

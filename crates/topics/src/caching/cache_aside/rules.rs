@@ -2,9 +2,10 @@
 
 use super::params::{AWAIT_DELETE, Command, LEASES, LIFETIME, TRAFFIC, WRITE_FIRST};
 use super::{
-    CACHE, Cache, Change, Cx, DATABASE, Lease, Message, PRICE_STEP, Price, Read, RequestId, Server,
-    Stable, This, Timer, Volatile,
+    Cache, Change, Cx, Lease, Message, PRICE_STEP, Price, Read, RequestId, Server, Stable, This,
+    Timer, Volatile,
 };
+use crate::caching::{CACHE, DATABASE};
 use engine::sim::{CommandId, NodeId, Outcome};
 
 /// How long a server waits before it repeats a step of a change.

@@ -3,24 +3,23 @@
 //! Nothing is written here, so messages carry keys without values. A lease has only its second job: it
 //! lets one request refill a key while the others wait (Nishtala et al. 2013, section 3.2.1).
 
-mod cache;
-mod database;
-mod exhibits;
-mod facts;
 mod params;
-mod promises;
-mod scene;
-mod server;
+mod rules {
+    pub mod cache;
+    pub mod database;
+    pub mod server;
+}
 mod show;
+mod spec;
 
 use super::{CACHE, DATABASE, FIRST_SERVER as SERVER};
-use cache::Cache;
-use database::Database;
 use engine::sim::{
     Cluster, CommandId, Context, Env, Messages, Node, NodeId, Outcome, ParamSpec, Protocol, Timers,
 };
 use params::Command;
-use server::Server;
+use rules::cache::Cache;
+use rules::database::Database;
+use rules::server::{self, Server};
 
 type Cx<'a> = Context<'a, UnderLoad>;
 type This<'a> = Node<'a, UnderLoad>;

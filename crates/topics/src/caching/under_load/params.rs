@@ -1,6 +1,6 @@
 //! What the reader may set, and what a client may ask.
 
-use super::promises::ONE_REFILL;
+use super::spec::ONE_REFILL;
 use engine::sim::tuning::Tuning;
 use engine::sim::{Commands, Request, params};
 

@@ -1,7 +1,12 @@
 //! What a cache under load shows: its cast, roles, and views.
 
+mod exhibits;
+mod scene;
+
 use super::params::WORK;
-use super::{Stable, UnderLoad, Volatile, exhibits, facts, promises, scene, server};
+use super::spec::{self, facts};
+use super::{Stable, UnderLoad, Volatile, server};
+use crate::caching::DATABASE;
 use crate::common::text::several;
 use engine::sim::scene::{Scene, Staging};
 use engine::sim::{
@@ -10,9 +15,9 @@ use engine::sim::{
 };
 
 impl Observe for UnderLoad {
-    const INVARIANTS: &'static [Invariant<Self>] = promises::INVARIANTS;
-    const ASSUMPTIONS: &'static [Assumption] = promises::ASSUMPTIONS;
-    const LIVENESS: &'static [Liveness] = promises::LIVENESS;
+    const INVARIANTS: &'static [Invariant<Self>] = spec::INVARIANTS;
+    const ASSUMPTIONS: &'static [Assumption] = spec::ASSUMPTIONS;
+    const LIVENESS: &'static [Liveness] = spec::LIVENESS;
     const TUNING: Tuning = super::params::TUNING;
     const FACTS: &'static [Fact<Self>] = facts::FACTS;
 
@@ -28,7 +33,7 @@ impl Observe for UnderLoad {
         Cast::new(CAST)
     }
     fn is_vital(_: &Cluster<'_, Self>, node: NodeId) -> bool {
-        node != super::DATABASE
+        node != DATABASE
     }
     fn shortfall(cluster: &Cluster<'_, Self>, (): &()) -> Option<String> {
         (server(cluster)?.last_second().failed > 0).then(|| "Requests are failing".to_owned())

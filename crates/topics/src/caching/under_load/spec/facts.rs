@@ -1,10 +1,10 @@
 //! What captions and goals can wait for.
 
-use super::cache::capacity;
-use super::params::{KEYS, SIZE, WORK};
-use super::server::Second;
-use super::{CACHE, DATABASE, Message, SERVER, UnderLoad, Volatile, cache, line, server};
-use crate::caching::che;
+use crate::caching::under_load::params::{KEYS, SIZE, WORK};
+use crate::caching::under_load::rules::cache::capacity;
+use crate::caching::under_load::rules::server::Second;
+use crate::caching::under_load::{Message, UnderLoad, Volatile, cache, line, server};
+use crate::caching::{CACHE, DATABASE, FIRST_SERVER as SERVER, che};
 use engine::sim::series::number;
 use engine::sim::{Bindings, Fact, Observation};
 

@@ -1,7 +1,8 @@
 //! The database: one query at a time, in order of arrival. It can't tell whether anybody still waits.
 
-use super::params::{ROOM, WORK};
-use super::{Cx, Message, Read, SERVER, Timer};
+use crate::caching::FIRST_SERVER as SERVER;
+use crate::caching::under_load::params::{ROOM, WORK};
+use crate::caching::under_load::{Cx, Message, Read, Timer};
 
 #[derive(Clone, PartialEq, Hash, Debug, Default)]
 pub struct Database {

@@ -1,8 +1,8 @@
 //! The web server: it takes requests, refills the cache, and counts how its requests end.
 
-use super::params::{KEYS, ONE_LEASE, RATE, TIMEOUT};
-use super::{CACHE, Cx, DATABASE, Key, Message, Read, Stable, Timer};
-use crate::caching::zipf;
+use crate::caching::under_load::params::{KEYS, ONE_LEASE, RATE, TIMEOUT};
+use crate::caching::under_load::{Cx, Key, Message, Read, Stable, Timer};
+use crate::caching::{CACHE, DATABASE, zipf};
 use engine::sim::sorted::SortedMap;
 use engine::sim::{CommandId, Outcome, rng};
 use std::rc::Rc;

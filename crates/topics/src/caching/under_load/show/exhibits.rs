@@ -1,9 +1,9 @@
 //! How requests end, in each second and in all, and measured hit rates beside Che's approximation.
 
-use super::params::{KEYS, SIZE};
-use super::server::Second;
-use super::{UnderLoad, cache, server};
 use crate::caching::che;
+use crate::caching::under_load::params::{KEYS, SIZE};
+use crate::caching::under_load::rules::server::Second;
+use crate::caching::under_load::{UnderLoad, cache, server};
 use crate::common::text::percent;
 use engine::sim::series::{Curve, Drawn, Point, Scale, Series, number};
 use engine::sim::{Cell, Cluster, Ledger, LedgerRow, Tone};

@@ -1,8 +1,9 @@
 //! What captions and goals can wait for. A price is stale if the database has a newer one.
 
 use super::cost::READS;
-use super::params::LEASES;
-use super::{CACHE, Cache, CacheAside, DATABASE, Message, Price, RequestId, true_price};
+use crate::caching::cache_aside::params::LEASES;
+use crate::caching::cache_aside::{Cache, CacheAside, Message, Price, RequestId, true_price};
+use crate::caching::{CACHE, DATABASE};
 use engine::sim::{Bindings, Choice, Fact, NodeId, Observation};
 
 type Seen<'a> = Observation<'a, CacheAside>;

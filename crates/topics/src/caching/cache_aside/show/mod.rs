@@ -1,10 +1,11 @@
 //! What cache-aside shows: its cast, roles, views, and the table of prices.
 
-use super::promises::{self, Audit};
-use super::{
-    CACHE, CacheAside, DATABASE, Price, Stable, Timer, Volatile, facts, free_play, scene,
-    true_price,
-};
+mod free_play;
+mod scene;
+
+use super::spec::{self, Audit, facts};
+use super::{CacheAside, Price, Stable, Timer, Volatile, true_price};
+use crate::caching::{CACHE, DATABASE};
 use engine::sim::free_play::FreePlay;
 use engine::sim::scene::{Gauge, Scene, Staging};
 use engine::sim::{
@@ -15,9 +16,9 @@ use engine::sim::{
 use std::ops::Range;
 
 impl Observe for CacheAside {
-    const INVARIANTS: &'static [Invariant<Self>] = promises::INVARIANTS;
-    const ASSUMPTIONS: &'static [Assumption] = promises::ASSUMPTIONS;
-    const LIVENESS: &'static [Liveness] = promises::LIVENESS;
+    const INVARIANTS: &'static [Invariant<Self>] = spec::INVARIANTS;
+    const ASSUMPTIONS: &'static [Assumption] = spec::ASSUMPTIONS;
+    const LIVENESS: &'static [Liveness] = spec::LIVENESS;
     const FREE_PLAY: Option<FreePlay<Self>> =
         Some(FreePlay::new(free_play::consequence, free_play::next_work));
     const TUNING: Tuning = super::params::TUNING;

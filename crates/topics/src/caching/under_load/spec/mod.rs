@@ -1,6 +1,9 @@
 //! What leases promise the database, and what ends that promise.
 
-use super::{CACHE, DATABASE, UnderLoad, cache, line};
+pub mod facts;
+
+use super::{UnderLoad, cache, line};
+use crate::caching::{CACHE, DATABASE};
 use crate::common::sources::PLAYGROUND_LIMIT;
 use engine::sim::sorted::SortedSet;
 use engine::sim::{Assumption, Broken, Choice, Invariant, Liveness};

@@ -1,7 +1,7 @@
 //! Both sides of a TTL, counted over the reads after a stale set: old prices shown, and queries.
 
-use super::params::TRAFFIC;
-use super::{CacheAside, Message, cache, true_price};
+use crate::caching::cache_aside::params::TRAFFIC;
+use crate::caching::cache_aside::{CacheAside, Message, cache, true_price};
 use engine::sim::Transition;
 use engine::sim::scene::Gauge;
 

@@ -1,8 +1,9 @@
 //! How full the cache is, how many requests fail, and the database's queue with each query's key.
 
-use super::cache::capacity;
-use super::params::{KEYS, ROOM, SIZE, WORK};
-use super::{CACHE, DATABASE, SERVER, UnderLoad, cache, line, server};
+use crate::caching::under_load::params::{KEYS, ROOM, SIZE, WORK};
+use crate::caching::under_load::rules::cache::capacity;
+use crate::caching::under_load::{UnderLoad, cache, line, server};
+use crate::caching::{CACHE, DATABASE, FIRST_SERVER as SERVER};
 use crate::common::scene::{asking, hue, places};
 use crate::common::text::seconds;
 use engine::sim::scene::{

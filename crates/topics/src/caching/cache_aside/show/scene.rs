@@ -1,8 +1,8 @@
 //! The price at each place that has one, with the cache's lease and the rest of its TTL.
 
-use super::promises::Audit;
-use super::{CACHE, Cache, CacheAside, DATABASE, PRICE_STEP, Price, Timer, cache, true_price};
-use crate::caching::FIRST_SERVER;
+use crate::caching::cache_aside::spec::Audit;
+use crate::caching::cache_aside::{Cache, CacheAside, PRICE_STEP, Price, Timer, cache, true_price};
+use crate::caching::{CACHE, DATABASE, FIRST_SERVER};
 use crate::common::scene::{asking, hue, places, single, time_left};
 use crate::common::text::seconds;
 use engine::sim::scene::{Fill, Knob, Piece, Scene, Seat, Seats, Staging};

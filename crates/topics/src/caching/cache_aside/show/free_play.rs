@@ -1,9 +1,9 @@
 //! What a fault does to the shop: a read that hangs, a change that is retried, or an old price.
 
-use super::params::AWAIT_DELETE;
-use super::promises::Audit;
-use super::{CACHE, CacheAside, DATABASE, Message, Price, RequestId, Server, cache, true_price};
-use crate::caching::FIRST_SERVER;
+use crate::caching::cache_aside::params::AWAIT_DELETE;
+use crate::caching::cache_aside::spec::{Audit, request_of};
+use crate::caching::cache_aside::{CacheAside, Message, Price, Server, cache, true_price};
+use crate::caching::{CACHE, DATABASE, FIRST_SERVER};
 use crate::common::absence::{absent, lost_anyway, out_of_reach};
 use crate::common::reach::running;
 use engine::sim::free_play::{Aftermath, Ask, Fault, Work};
@@ -45,21 +45,6 @@ fn servers(cluster: &Nodes<'_>) -> impl Iterator<Item = NodeId> {
 
 fn server<'a>(cluster: &Nodes<'a>, node: NodeId) -> Option<&'a Server> {
     cluster.memory(node)?.as_server()
-}
-
-pub fn request_of(message: &Message) -> Option<RequestId> {
-    match *message {
-        Message::Set { .. } => None,
-        Message::Get { request }
-        | Message::Hit { request, .. }
-        | Message::Miss { request, .. }
-        | Message::Query { request }
-        | Message::Row { request, .. }
-        | Message::Update { request }
-        | Message::Updated { request, .. }
-        | Message::Delete { request }
-        | Message::Deleted { request } => Some(request),
-    }
 }
 
 /// The server that answered a read in this step, the price, and where the price came from.

@@ -1,7 +1,8 @@
 //! The cache: least-recently-used eviction, a lease for each missing key, and its count of hits.
 
-use super::params::{KEYS, ONE_LEASE, SIZE};
-use super::{Cx, Key, Message, Read, SERVER};
+use crate::caching::FIRST_SERVER as SERVER;
+use crate::caching::under_load::params::{KEYS, ONE_LEASE, SIZE};
+use crate::caching::under_load::{Cx, Key, Message, Read};
 use engine::sim::sorted::SortedMap;
 use engine::sim::{CommandId, Outcome, Params};
 

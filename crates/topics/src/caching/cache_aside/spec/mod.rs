@@ -1,12 +1,14 @@
-//! What readers are promised, and the audit that compares their answers with the confirmed changes.
+//! What cache-aside promises: invariants, liveness, and assumptions.
 
-use super::cost::Cost;
-use super::free_play::request_of;
-use super::{CACHE, CacheAside, DATABASE, Price, RequestId};
-use crate::caching::FIRST_SERVER;
+mod cost;
+pub mod facts;
+
+use super::{CacheAside, Message, Price, RequestId};
+use crate::caching::{CACHE, DATABASE, FIRST_SERVER};
 use crate::common::absence::absent;
 use crate::common::reach::can_ask;
 use crate::common::sources::PLAYGROUND_LIMIT;
+use cost::Cost;
 use engine::sim::sorted::SortedMap;
 use engine::sim::{Assumption, Broken, Invariant, Liveness, NodeId, Transition, World};
 
@@ -100,5 +102,20 @@ impl Audit {
     pub fn missed_by(&self, server: NodeId, request: RequestId) -> Option<Price> {
         let stale = self.stale?;
         (stale.server == server && stale.request == request).then_some(stale.confirmed)
+    }
+}
+
+pub fn request_of(message: &Message) -> Option<RequestId> {
+    match *message {
+        Message::Set { .. } => None,
+        Message::Get { request }
+        | Message::Hit { request, .. }
+        | Message::Miss { request, .. }
+        | Message::Query { request }
+        | Message::Row { request, .. }
+        | Message::Update { request }
+        | Message::Updated { request, .. }
+        | Message::Delete { request }
+        | Message::Deleted { request } => Some(request),
     }
 }
