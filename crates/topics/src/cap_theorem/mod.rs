@@ -16,32 +16,29 @@
 //!   how they end.
 //! - `observed`: what an observer keeps, and no replica knows: `requests`, what clients asked and were told;
 //!   `losses`, writes that are gone; `tally`, how many requests were answered.
-//! - `promises`: what is assumed, and when clients get answers.
+//! - `spec`: what is promised and assumed, and when clients get answers.
 //! - `show`: what is seen of all this; `availability`: a chart of theory.
 
-mod alone;
-mod availability;
-mod clients;
-mod free_play;
-mod losses;
-mod observed;
 mod params;
-mod promises;
-mod quorum;
-mod requests;
-mod scene;
+mod rules {
+    pub mod alone;
+    pub mod clients;
+    pub mod quorum;
+}
 mod show;
+mod spec;
 mod state;
-mod tally;
 mod versions;
 
-use super::{Entry, Topic, Workload};
 use crate::common::quorum_register;
-use clients::Client;
+use crate::{Entry, Topic, Workload};
 use engine::sim::{
     CommandId, Conditions, Context, Env, Erased, ExhibitKind, Latency, Node, NodeId, ParamSpec,
     Params, Protocol,
 };
+use rules::clients::{self, Client};
+use rules::{alone, quorum};
+use spec::observed;
 use state::{Command, Message, REPLICAS_MAX, Stable, Timer, Volatile};
 use versions::Versions;
 

@@ -1,9 +1,9 @@
 //! What replicas hold, what they tell each other, what they wait for, and what they are asked.
 
-use super::clients::{Client, Visits};
+use super::rules::clients::{Client, Visits};
 use super::versions::{Seen, Versions};
-use crate::common::quorum_register::{self, Round};
-use engine::sim::{ArgumentKind, Commands, Request, Timers};
+use crate::common::quorum_register::{self, QUERY, Round, STATE, STORE, STORED};
+use engine::sim::{ArgumentKind, Commands, MessageKind, Messages, Request, Timers, Tone, list};
 
 /// The most replicas.
 pub const REPLICAS_MAX: u16 = 5;
@@ -61,6 +61,49 @@ impl Message {
             }
             Message::Push(copy) => copy.values.iter().any(|register| register.value == value),
             Message::Quorum(_) | Message::Compare(_) => false,
+        }
+    }
+}
+
+const PUSH: MessageKind = MessageKind::request(
+    "Push",
+    "P",
+    Tone::Good,
+    "A replica that has answered already tells the others what it has.",
+);
+const COMPARE: MessageKind = MessageKind::request(
+    "Compare",
+    "C?",
+    Tone::Neutral,
+    "Now and then: this is what I have seen. What do I lack?",
+);
+
+impl Messages for Message {
+    const KINDS: &'static [MessageKind] = &[QUERY, STATE, STORE, STORED, PUSH, COMPARE];
+
+    fn kind(&self) -> &'static MessageKind {
+        match self {
+            Message::Quorum(message) => message.kind(),
+            Message::Push(_) => &PUSH,
+            Message::Compare(_) => &COMPARE,
+        }
+    }
+    fn describe(&self) -> String {
+        match self {
+            Message::Quorum(message) => message.describe(|_| "x"),
+            Message::Push(copy) => format!("Push x = {}", list(&copy.values, "0")),
+            Message::Compare(seen) => {
+                format!("Compare: I have seen the writes up to {}", list(seen, ""))
+            }
+        }
+    }
+    fn label(&self) -> String {
+        match self {
+            Self::Quorum(message) => message.label(|_| "x"),
+            Self::Push(copy) => {
+                format!("Copy x={}", list(copy.values.iter().map(|it| it.value), "0"))
+            }
+            Self::Compare(_) => "Any news?".to_owned(),
         }
     }
 }

@@ -1,6 +1,6 @@
 //! A replica's copy of the register, and how two copies are merged.
 
-use super::{REPLICAS_MAX, Stable};
+use super::state::{REPLICAS_MAX, Stable};
 use crate::common::quorum_register::{Disk, Register, Stamp};
 
 /// Of each replica the highest number of a write that has arrived, directly or because it was

@@ -1,8 +1,9 @@
 //! Acknowledged writes that are gone although nobody who had seen them overwrote them. No replica knows of
 //! them: each keeps the value that it takes for the latest.
 
-use super::params::Asks;
-use super::{REPLICAS_MAX, ReplicatedRegister};
+use crate::cap_theorem::ReplicatedRegister;
+use crate::cap_theorem::params::Asks;
+use crate::cap_theorem::state::REPLICAS_MAX;
 use crate::common::quorum_register::Register;
 use engine::sim::{Broken, NodeId, Transition};
 

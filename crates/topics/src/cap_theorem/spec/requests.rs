@@ -4,9 +4,10 @@
 //! that nobody reads only stands in the way: without them a history is never worse. So what is refused of
 //! the rest is refused of the whole.
 
-use super::clients::Client;
-use super::params::TIMEOUT_IS_UNKNOWN;
-use super::{Command, REPLICAS_MAX, ReplicatedRegister};
+use crate::cap_theorem::ReplicatedRegister;
+use crate::cap_theorem::params::TIMEOUT_IS_UNKNOWN;
+use crate::cap_theorem::rules::clients::Client;
+use crate::cap_theorem::state::{Command, REPLICAS_MAX};
 use engine::sim::{Access, Call, Commands as _, History, NodeId, Outcome, Transition};
 
 type Seen<'a> = Transition<'a, ReplicatedRegister>;

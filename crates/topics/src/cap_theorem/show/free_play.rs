@@ -1,12 +1,12 @@
 //! What a fault does to the register's clients: a stale read, no answer, or no harm.
 
-use super::ReplicatedRegister;
-use super::observed::Observed;
-use super::params::{Asks, CLIENTS, COMPARE, DOWN, PATIENCE, quorums};
-use super::promises::has_given_up;
-use super::show::values;
-use super::state::Message;
-use super::versions::Versions;
+use crate::cap_theorem::ReplicatedRegister;
+use crate::cap_theorem::params::{Asks, CLIENTS, COMPARE, DOWN, PATIENCE, quorums};
+use crate::cap_theorem::spec::facts::values;
+use crate::cap_theorem::spec::has_given_up;
+use crate::cap_theorem::spec::observed::Observed;
+use crate::cap_theorem::state::Message;
+use crate::cap_theorem::versions::Versions;
 use crate::common::absence::{absent, lost_anyway, present};
 use crate::common::reach::running;
 use engine::sim::free_play::{Aftermath, Ask, Fault, Work};

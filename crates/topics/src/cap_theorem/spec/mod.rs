@@ -1,4 +1,10 @@
-//! What the register's promises assume, and when its clients get answers.
+//! What the register promises: invariants, liveness, and assumptions.
+
+pub mod facts;
+mod losses;
+pub mod observed;
+pub mod requests;
+mod tally;
 
 use super::ReplicatedRegister;
 use super::params::{Asks, CLIENTS, PATIENCE, READS, WRITES, first_with_clients, quorums};
@@ -6,12 +12,25 @@ use crate::common::absence::present;
 use crate::common::quorum::intersect;
 use crate::common::quorum_register::reached;
 use crate::common::reach::why_no_quorum;
-use engine::sim::{Assumption, Liveness, NodeId, Params, World};
+use engine::sim::{Assumption, Invariant, Liveness, NodeId, Params, World};
 
 const REGISTER: &str = "Attiya, Bar-Noy & Dolev 1995";
 const QUORUMS: &str = "Lynch & Shvartsman 1997: quorums overlap until a reconfiguration";
 const TOO_IMPATIENT: &str = "clients give up before a quorum can answer";
 const ANSWER_US: u64 = 1_000_000;
+
+pub const INVARIANTS: &[Invariant<ReplicatedRegister>] = &[
+    Invariant {
+        name: "linearizable",
+        sentence: "Each request takes effect at one moment between its call and its return, as on a single machine.",
+        check: |_, observed| observed.check(),
+    },
+    Invariant {
+        name: "nothing-lost",
+        sentence: "An acknowledged write stays until somebody who has seen it overwrites it.",
+        check: |_, observed| observed.losses.check(),
+    },
+];
 
 pub const ASSUMPTIONS: &[Assumption] = &[
     Assumption::given(
@@ -64,7 +83,7 @@ pub const LIVENESS: &[Liveness] = &[Liveness::answers(|_, _| ANSWER_US)
     })];
 
 /// How many replicas a request needs.
-pub(super) fn needed(params: &Params, nodes: u16) -> u16 {
+fn needed(params: &Params, nodes: u16) -> u16 {
     let (reads, writes) = quorums(params, nodes);
     if Asks::of(params) == Asks::Quorum { reads.max(writes) } else { 1 }
 }

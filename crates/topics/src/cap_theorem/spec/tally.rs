@@ -1,7 +1,7 @@
 //! How many requests were answered, and how well: counted for each replica, and over time.
 
-use super::REPLICAS_MAX;
 use super::requests::End;
+use crate::cap_theorem::state::REPLICAS_MAX;
 use crate::common::samples::Samples;
 use crate::common::text::{percent_of, whole_ms};
 use engine::sim::{Cell, Curve, Drawn, Ledger, LedgerRow, NodeId, Point, Scale, Series, Tone};

@@ -2,9 +2,9 @@
 //! ([`quorum_register`](crate::common::quorum_register)), with the reader's rules and a second try.
 
 use super::clients::{self, Client};
-use super::params::{ASK_FIRST, COUNT_SILENT, PATIENCE, WRITE_BACK, quorums};
-use super::state::X;
-use super::{Cx, Stable, This, Timer, Volatile};
+use crate::cap_theorem::params::{ASK_FIRST, COUNT_SILENT, PATIENCE, WRITE_BACK, quorums};
+use crate::cap_theorem::state::{Stable, Timer, Volatile, X};
+use crate::cap_theorem::{Cx, This};
 use crate::common::quorum_register::{self, Replica, Rules};
 use engine::sim::NodeId;
 

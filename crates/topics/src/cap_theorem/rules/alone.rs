@@ -2,9 +2,10 @@
 //! again when they compare copies, for what was lost on the way (anti-entropy; Demers et al.,
 //! "Epidemic Algorithms for Replicated Database Maintenance", 1987).
 
-use super::params::{ANTI_ENTROPY, Asks, COMPARE, KEEP_BOTH};
-use super::versions::{Seen, Versions};
-use super::{Cx, Message, This, Timer};
+use crate::cap_theorem::params::{ANTI_ENTROPY, Asks, COMPARE, KEEP_BOTH};
+use crate::cap_theorem::state::{Message, Timer};
+use crate::cap_theorem::versions::{Seen, Versions};
+use crate::cap_theorem::{Cx, This};
 use crate::common::quorum_register::{Disk, Register};
 use engine::sim::NodeId;
 

@@ -4,7 +4,8 @@
 use super::losses::Losses;
 use super::requests::Requests;
 use super::tally::Tally;
-use super::{ReplicatedRegister, Timer};
+use crate::cap_theorem::ReplicatedRegister;
+use crate::cap_theorem::state::Timer;
 use crate::for_judge;
 use engine::sim::{Access, Broken, Choice, History, NodeId, Timers as _, Transition, list};
 use judge::{Budget, Model, Verdict, consistency};

@@ -1,11 +1,11 @@
 //! Each replica's copy, or the answers that it gathers while a request waits for them.
 
-use super::ReplicatedRegister;
-use super::observed::Observed;
-use super::params::{Asks, TIMEOUT_IS_UNKNOWN, quorums};
-use super::requests::Requests;
-use super::show;
-use super::state::{Message, Timer};
+use crate::cap_theorem::ReplicatedRegister;
+use crate::cap_theorem::params::{Asks, TIMEOUT_IS_UNKNOWN, quorums};
+use crate::cap_theorem::spec::facts;
+use crate::cap_theorem::spec::observed::Observed;
+use crate::cap_theorem::spec::requests::Requests;
+use crate::cap_theorem::state::{Message, Timer};
 use crate::common::history_lanes::history_lanes;
 use crate::common::quorum_register::Message::{State, Store, Stored};
 use crate::common::quorum_register::Register;
@@ -65,7 +65,7 @@ pub fn scene(cluster: &Nodes<'_>, observed: &Observed, trace: &Trace) -> Scene {
 
 /// The replicas that still serve their clients, once others don't.
 fn served(cluster: &Nodes<'_>) -> Option<Region> {
-    let (answering, silent) = show::clients(cluster)?;
+    let (answering, silent) = facts::clients(cluster)?;
     let is_divided = !answering.is_empty() && !silent.is_empty();
     is_divided.then(|| Region::default().nodes(answering).label("their clients got answers"))
 }

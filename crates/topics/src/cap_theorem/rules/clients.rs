@@ -1,7 +1,9 @@
 //! Clients: how they ask, how long they wait, and what they are told.
 
-use super::params::{Asks, CLIENTS, PATIENCE, TIMEOUT_IS_UNKNOWN, first_with_clients};
-use super::{Cx, This, Timer, alone, quorum};
+use super::{alone, quorum};
+use crate::cap_theorem::params::{Asks, CLIENTS, PATIENCE, TIMEOUT_IS_UNKNOWN, first_with_clients};
+use crate::cap_theorem::state::Timer;
+use crate::cap_theorem::{Cx, This};
 use crate::common::quorum_register::Round;
 use engine::sim::{Access, CommandId, Outcome};
 

@@ -1,184 +1,19 @@
-//! What the register shows: messages in words, invariants, facts, node views, exhibits.
+//! The facts of the register, for captions and goals.
 
-use super::clients::Client;
-use super::observed::Observed;
-use super::params::{ANTI_ENTROPY, Asks, DOWN, first_with_clients};
-use super::versions::Versions;
-use super::{
-    Command, Message, ReplicatedRegister, Stable, Timer, Volatile, availability, free_play,
-    promises,
-};
-use crate::common::quorum_register::{QUERY, STATE, STORE, STORED};
+use crate::cap_theorem::ReplicatedRegister;
+use crate::cap_theorem::params::{self, ANTI_ENTROPY, Asks, first_with_clients};
+use crate::cap_theorem::rules::clients::Client;
+use crate::cap_theorem::state::Command;
+use crate::cap_theorem::versions::Versions;
 use crate::common::text::{plural, whole_ms};
-use engine::sim::free_play::FreePlay;
-use engine::sim::scene::{Scene, Staging};
 use engine::sim::{
-    Access, Acted, Actor, Assumption, Bindings, Cast, Choice, Cluster, Commands as _, EventMark,
-    Exhibit, Fact, Figure, HistoryView, Invariant, Layout, Liveness, MessageKind, Messages, NodeId,
-    NodeView, Observation, Observe, Operation, Outcome, Params, Role, Room, Tone, Trace,
-    Transition, Tuning, list,
+    Access, Acted, Bindings, Choice, Cluster, Commands as _, Fact, NodeId, Observation, Operation,
+    Outcome, list,
 };
 
-type Seen<'a> = Observation<'a, ReplicatedRegister>;
+pub type Seen<'a> = Observation<'a, ReplicatedRegister>;
 
-/// The share of time for which a machine is down where the reader has not set it, in percent.
-const DOWN_PERCENT: u32 = 5;
-
-const PUSH: MessageKind = MessageKind::request(
-    "Push",
-    "P",
-    Tone::Good,
-    "A replica that has answered already tells the others what it has.",
-);
-const COMPARE: MessageKind = MessageKind::request(
-    "Compare",
-    "C?",
-    Tone::Neutral,
-    "Now and then: this is what I have seen. What do I lack?",
-);
-
-impl Messages for Message {
-    const KINDS: &'static [MessageKind] = &[QUERY, STATE, STORE, STORED, PUSH, COMPARE];
-
-    fn kind(&self) -> &'static MessageKind {
-        match self {
-            Message::Quorum(message) => message.kind(),
-            Message::Push(_) => &PUSH,
-            Message::Compare(_) => &COMPARE,
-        }
-    }
-    fn describe(&self) -> String {
-        match self {
-            Message::Quorum(message) => message.describe(|_| "x"),
-            Message::Push(copy) => format!("Push x = {}", list(&copy.values, "0")),
-            Message::Compare(seen) => {
-                format!("Compare: I have seen the writes up to {}", list(seen, ""))
-            }
-        }
-    }
-    fn label(&self) -> String {
-        match self {
-            Self::Quorum(message) => message.label(|_| "x"),
-            Self::Push(copy) => {
-                format!("Copy x={}", list(copy.values.iter().map(|it| it.value), "0"))
-            }
-            Self::Compare(_) => "Any news?".to_owned(),
-        }
-    }
-}
-
-/// "7, 9": the values without their stamps.
-pub(super) fn values(copy: &Versions) -> String {
-    list(copy.values.iter().map(|register| register.value), "0")
-}
-
-impl Observe for ReplicatedRegister {
-    const TUNING: Tuning = super::params::TUNING;
-    const INVARIANTS: &'static [Invariant<Self>] = &[
-        Invariant {
-            name: "linearizable",
-            sentence: "Each request takes effect at one moment between its call and its return, as on a single machine.",
-            check: |_, observed| observed.check(),
-        },
-        Invariant {
-            name: "nothing-lost",
-            sentence: "An acknowledged write stays until somebody who has seen it overwrites it.",
-            check: |_, observed| observed.losses.check(),
-        },
-    ];
-    const FREE_PLAY: Option<FreePlay<Self>> =
-        Some(FreePlay::new(free_play::consequence, free_play::next_work));
-    const ASSUMPTIONS: &'static [Assumption] = promises::ASSUMPTIONS;
-    const LIVENESS: &'static [Liveness] = promises::LIVENESS;
-    const FACTS: &'static [Fact<Self>] = FACTS;
-
-    fn layout(nodes: u16, _: &Params) -> Layout {
-        // Two stand side by side, with the line between them.
-        if nodes == 2 { Layout::columns([0..1, 1..2]) } else { Layout::ring(nodes) }
-    }
-    fn cast(_: u16, _: &Params) -> Cast {
-        const CAST: &[Actor] = &[Actor::numbered("node", Figure::Database)];
-        Cast::new(CAST)
-    }
-    fn observe(observed: &mut Observed, seen: &Transition<'_, Self>) {
-        observed.observe(seen);
-    }
-    fn role(stable: &Stable, volatile: &Volatile) -> Role {
-        if volatile.is_down {
-            Role::member("out of order", "×", Tone::Bad)
-        } else if stable.copy.values.len() > 1 {
-            Role::member("holds a conflict", "≠", Tone::Pending)
-        } else if volatile.client.was_answered == Some(false) {
-            Role::member("can't answer", "!", Tone::Bad)
-        } else if volatile.rounds.is_empty() {
-            Role::member("ready", "R", Tone::Follower)
-        } else {
-            Role::member("waiting", "?", Tone::Pending)
-        }
-    }
-    const MARKS: &'static str = "A mark shows the value that a replica stores from then on.";
-    fn mark(seen: &Seen<'_>) -> Option<EventMark> {
-        let values = seen.changed(|disk, _| &disk.copy.values)?;
-        Some(EventMark::new(format!(
-            "store {}",
-            list(values.iter().map(|one| one.value), "nothing")
-        )))
-    }
-    fn view(cluster: &Cluster<'_, Self>, id: NodeId) -> NodeView {
-        let Some(stable) = cluster.disk(id) else { return NodeView::default() };
-        let view = NodeView::new(format!("x = {}", values(&stable.copy)))
-            .disk(
-                "x",
-                list(&stable.copy.values, "0"),
-                "Its copy. A timestamp is a number and the replica that wrote.",
-            )
-            .disk(
-                "seen",
-                list(stable.copy.seen.iter().take(cluster.nodes().into()), ""),
-                "For each replica, the highest timestamp of its writes that has arrived here.",
-            );
-        let Some(memory) = cluster.memory(id) else { return view };
-        let answers = memory.rounds.iter().map(|round| {
-            let phase = if round.is_storing { "stored by" } else { "answered by" };
-            format!("{phase} {}", list(&round.answered, "nobody"))
-        });
-        let view = view.memory(
-            "waiting",
-            list(answers, "none"),
-            "Requests that wait for a quorum, and who has answered so far.",
-        );
-        match memory.rounds.first() {
-            Some(round) => view.countdown(Timer::Patience(round.number)),
-            None => view,
-        }
-    }
-    const ROOM: Room = Room::Most;
-    fn staging(nodes: u16, _: &Params) -> Staging {
-        super::scene::staging(nodes)
-    }
-    fn scene(cluster: &Cluster<'_, Self>, ghost: &Self::Ghost, trace: &Trace, _: u64) -> Scene {
-        super::scene::scene(cluster, ghost, trace)
-    }
-    fn exhibits(cluster: &Cluster<'_, Self>, observed: &Observed, _: &Trace) -> Vec<Exhibit> {
-        let (nodes, lost) = (cluster.nodes(), observed.losses.count);
-        let down = match cluster.params().count(DOWN) {
-            0 => DOWN_PERCENT,
-            percent => percent,
-        };
-        vec![
-            Exhibit::History(HistoryView {
-                title: "History",
-                caption: "What clients asked and were told lately, with a lane for each client.",
-                history: observed.requests.history(),
-            }),
-            observed.tally.table(nodes, lost).into(),
-            Exhibit::Series(observed.tally.chart(cluster.world().now_us(), lost)),
-            Exhibit::Series(availability::chart(nodes, down)),
-        ]
-    }
-}
-
-const FACTS: &[Fact<ReplicatedRegister>] = &[
+pub const FACTS: &[Fact<ReplicatedRegister>] = &[
     Fact::detail(
         "write-returned",
         "Node {node} has written {value}, and says so after {time}.",
@@ -302,6 +137,11 @@ const FACTS: &[Fact<ReplicatedRegister>] = &[
     ),
 ];
 
+/// "7, 9": the values without their stamps.
+pub fn values(copy: &Versions) -> String {
+    list(copy.values.iter().map(|register| register.value), "0")
+}
+
 /// A partition has shown its whole effect: each replica serves its client if it can reach a quorum, and
 /// only then. Before that, a client that hasn't given up may just not have asked yet.
 fn only_majority_serves(seen: &Seen<'_>) -> Option<Bindings> {
@@ -311,7 +151,7 @@ fn only_majority_serves(seen: &Seen<'_>) -> Option<Bindings> {
     }
 
     let world = seen.world();
-    let needed = usize::from(promises::needed(seen.params(), seen.nodes()));
+    let needed = usize::from(super::needed(seen.params(), seen.nodes()));
     let has_quorum = |node: &NodeId| {
         let is_linked = |other| !world.is_cut(*node, other) && !world.is_cut(other, *node);
         seen.up().filter(|(other, ..)| is_linked(*other)).count() >= needed
@@ -373,7 +213,7 @@ fn no_answer(seen: &Seen<'_>) -> Option<Bindings> {
     let acted = seen.acted()?;
     let before = acted.before.volatile.as_ref()?;
     let round = before.rounds.iter().find(|round| round.client == Client::Command(operation.id))?;
-    let (reads, writes) = super::params::quorums(seen.params(), seen.nodes());
+    let (reads, writes) = params::quorums(seen.params(), seen.nodes());
     let needed = if round.is_storing { writes } else { reads };
     let answers = round.answered.len();
     // The quorum may have been lowered since the last answer.
@@ -395,9 +235,7 @@ fn difference(cluster: &Cluster<'_, ReplicatedRegister>) -> Option<(NodeId, Node
 
 /// The replicas whose own clients were answered when they last asked, and those whose were not; nothing
 /// before each has asked once.
-pub(super) fn clients(
-    cluster: &Cluster<'_, ReplicatedRegister>,
-) -> Option<(Vec<NodeId>, Vec<NodeId>)> {
+pub fn clients(cluster: &Cluster<'_, ReplicatedRegister>) -> Option<(Vec<NodeId>, Vec<NodeId>)> {
     let first = first_with_clients(cluster.params(), cluster.nodes());
     let (mut answering, mut silent) = (Vec::new(), Vec::new());
     for (id, _, memory) in cluster.up().filter(|(id, ..)| id.0 >= first) {
