@@ -11,15 +11,13 @@
 //! ```
 
 mod circle;
-mod facts;
 mod opening;
 mod params;
-mod promises;
 mod rules;
-mod scene;
 mod show;
+mod spec;
 
-use super::{Entry, Topic};
+use crate::{Entry, Topic};
 use circle::{Id, Peer};
 use engine::sim::{
     CommandId, Conditions, Context, Env, Erased, ExhibitKind, Latency, Messages, Node, NodeId,
@@ -173,7 +171,7 @@ impl Protocol for Chord {
     type Message = Message;
     type Timer = Timer;
     type Command = Command;
-    type Ghost = promises::Linked;
+    type Ghost = spec::Linked;
 
     const PARAMS: &'static [ParamSpec] = params::PARAMS;
 

@@ -1,7 +1,7 @@
 //! What the reader may set, and what a client may ask.
 
 use super::circle::Id;
-use super::promises::STAYS_LINKED;
+use super::spec::STAYS_LINKED;
 use engine::sim::tuning::{Changed, SIZE, Settings, Tuning};
 use engine::sim::{ArgumentKind, Commands, Params, Request, params};
 

@@ -1,10 +1,10 @@
 //! Beside the ring: the route of the reader's latest lookup, and the fingers that chose its last hop.
 
-use super::circle::{Peer, successor_among};
-use super::params::Command;
-use super::promises::{Linked, members};
-use super::rules::closest_preceding_node;
-use super::{Chord, Lookup, Message, Purpose, Routing};
+use crate::chord::circle::{Peer, successor_among};
+use crate::chord::params::Command;
+use crate::chord::rules::closest_preceding_node;
+use crate::chord::spec::{Linked, members};
+use crate::chord::{Chord, Lookup, Message, Purpose, Routing};
 use crate::common::scene::{asking, hue, latest};
 use crate::common::text::several;
 use engine::sim::scene::{Board, Fill, Knob, Piece, Scene, Seat, Slots, Staging, Typing};

@@ -1,5 +1,7 @@
 //! What Chord promises while nodes only join, and the ring as an observer sees it.
 
+pub mod facts;
+
 use super::circle::{Peer, successor_among};
 use super::params::{SPARE_MAX, STABILIZE};
 use super::{Chord, Message};
@@ -114,7 +116,7 @@ pub fn members(cluster: &Cluster<'_, Chord>) -> Vec<Peer> {
     all.filter(|routing| routing.successor().is_some()).map(|routing| routing.me).collect()
 }
 
-pub fn are_successors_right(cluster: &Cluster<'_, Chord>) -> bool {
+fn are_successors_right(cluster: &Cluster<'_, Chord>) -> bool {
     let members = members(cluster);
     members.iter().all(|member| {
         let successor = cluster.disk(member.node).and_then(|routing| routing.successor());

@@ -1,8 +1,8 @@
 //! What captions and goals can wait for. Only the reader's lookups are told hop by hop.
 
-use super::circle::{Id, Peer, successor_among};
-use super::promises::{are_successors_right, members};
-use super::{Chord, Lookup, Message};
+use super::{are_successors_right, members};
+use crate::chord::circle::{Id, Peer, successor_among};
+use crate::chord::{Chord, Lookup, Message};
 use engine::sim::series::number;
 use engine::sim::{Bindings, Fact, NodeId, Observation};
 

@@ -1,8 +1,10 @@
 //! What Chord shows: its cast, roles, views, and the finger tables side by side.
 
+mod scene;
+
 use super::circle::Peer;
-use super::promises::{self, Linked};
-use super::{Chord, Results, Routing, facts, scene};
+use super::spec::{self, Linked, facts};
+use super::{Chord, Results, Routing};
 use crate::common::scene::hue;
 use engine::sim::scene::{Scene, Staging};
 use engine::sim::{
@@ -14,9 +16,9 @@ use engine::sim::{
 const ROWS_MAX: usize = 32;
 
 impl Observe for Chord {
-    const INVARIANTS: &'static [Invariant<Self>] = promises::INVARIANTS;
-    const ASSUMPTIONS: &'static [Assumption] = promises::ASSUMPTIONS;
-    const LIVENESS: &'static [Liveness] = promises::LIVENESS;
+    const INVARIANTS: &'static [Invariant<Self>] = spec::INVARIANTS;
+    const ASSUMPTIONS: &'static [Assumption] = spec::ASSUMPTIONS;
+    const LIVENESS: &'static [Liveness] = spec::LIVENESS;
     const TUNING: Tuning = super::params::TUNING;
     const FACTS: &'static [Fact<Self>] = facts::FACTS;
 
