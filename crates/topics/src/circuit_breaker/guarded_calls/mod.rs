@@ -8,20 +8,18 @@
 //!
 //! What a breaker knows, it knows from its own calls: callers share nothing.
 
-mod free_play;
 mod params;
-mod promises;
 mod rules;
-mod scene;
 mod show;
-mod watch;
+mod spec;
 
 use super::breaker::Breaker;
 use super::due::Due;
 use engine::sim::{
-    CommandId, Commands, Context, Env, Node, NodeId, Outcome, ParamSpec, Params, Protocol, Request,
-    Timers,
+    CommandId, Commands, Context, Env, MessageKind, Messages, Node, NodeId, Outcome, ParamSpec,
+    Params, Protocol, Request, Timers, Tone,
 };
+use spec::watch;
 
 type Cx<'a> = Context<'a, Calls>;
 
@@ -83,6 +81,49 @@ pub enum Status {
 pub enum Message {
     Call(u32),
     Answer(u32, Status),
+}
+
+const CALL: MessageKind =
+    MessageKind::request("Call", "C", Tone::Candidate, "A caller needs the service.");
+const OK: MessageKind = MessageKind::reply("OK", "OK", Tone::Good, "The call has succeeded.");
+const ERROR: MessageKind = MessageKind::reply("Error", "E", Tone::Bad, "The service has failed.");
+const BAD_REQUEST: MessageKind = MessageKind::reply(
+    "Bad request",
+    "BR",
+    Tone::Pending,
+    "The request was wrong. That says nothing about the service.",
+);
+
+impl Messages for Message {
+    const KINDS: &'static [MessageKind] = &[CALL, OK, ERROR, BAD_REQUEST];
+
+    fn kind(&self) -> &'static MessageKind {
+        match self {
+            Message::Call(_) => &CALL,
+            Message::Answer(_, Status::Ok) => &OK,
+            Message::Answer(_, Status::Error) => &ERROR,
+            Message::Answer(_, Status::BadRequest) => &BAD_REQUEST,
+        }
+    }
+    fn describe(&self) -> String {
+        match self {
+            Message::Call(number) => format!("call {number}"),
+            Message::Answer(number, Status::Ok) => format!("call {number} succeeded"),
+            Message::Answer(number, Status::Error) => format!("call {number} failed"),
+            Message::Answer(number, Status::BadRequest) => {
+                format!("call {number} was a bad request")
+            }
+        }
+    }
+    fn label(&self) -> String {
+        let word = match self {
+            Message::Call(_) => "Call",
+            Message::Answer(_, Status::Ok) => "OK",
+            Message::Answer(_, Status::Error) => "Error",
+            Message::Answer(_, Status::BadRequest) => "Bad request",
+        };
+        word.to_owned()
+    }
 }
 
 /// What nodes wait for.

@@ -8,17 +8,15 @@
 //!
 //! Users and services are callers alike: with a timeout, retries, a retry budget, and a breaker.
 
-mod audit;
-mod caller;
-mod exhibits;
-mod facts;
-mod free_play;
 mod message;
 mod meter;
 mod params;
-mod plot;
-mod scene;
-mod server;
+mod rules {
+    pub mod caller;
+    pub mod server;
+}
+mod show;
+mod spec;
 
 use super::breaker::{Breaker, Settings};
 use super::due::Due;
@@ -26,6 +24,8 @@ use crate::queueing_theory::law::{exponential, unit};
 use engine::sim::{CommandId, Context, Env, Node, NodeId, Outcome, ParamSpec, Params, Protocol};
 use message::{Command, Message, Timer};
 use meter::Meter;
+use rules::{caller, server};
+use spec::audit;
 
 type Cx<'a> = Context<'a, Chain>;
 type This<'a> = Node<'a, Chain>;

@@ -1,10 +1,10 @@
 //! What is shown beside the chain: what its users get, what its services do, and what retries cost.
 
-use super::facts::services;
-use super::meter::{ANSWERS, Counts, Meter, SECONDS};
-use super::params::{ATTEMPTS, THREADS, WORK, all_retry};
-use super::{Chain, USERS, Volatile};
 use crate::circuit_breaker::breaker::State;
+use crate::circuit_breaker::service_chain::meter::{ANSWERS, Counts, Meter, SECONDS};
+use crate::circuit_breaker::service_chain::params::{ATTEMPTS, THREADS, WORK, all_retry};
+use crate::circuit_breaker::service_chain::spec::services;
+use crate::circuit_breaker::service_chain::{Chain, USERS, Volatile};
 use crate::circuit_breaker::theory;
 use engine::sim::series::number;
 use engine::sim::{

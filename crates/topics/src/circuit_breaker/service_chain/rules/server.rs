@@ -1,9 +1,10 @@
 //! What a service does with the calls that it gets, one function a rule.
 
 use super::caller::{ended, need_next, needs_next};
-use super::meter::Counts;
-use super::params::{DEADLINES, NEWEST_FIRST, ROOM, THREADS, WORK};
-use super::{Cx, Message, Request, This, Timer, draw_us, signed};
+use crate::circuit_breaker::service_chain::message::{Message, Timer};
+use crate::circuit_breaker::service_chain::meter::Counts;
+use crate::circuit_breaker::service_chain::params::{DEADLINES, NEWEST_FIRST, ROOM, THREADS, WORK};
+use crate::circuit_breaker::service_chain::{Cx, Request, This, draw_us, signed};
 use engine::sim::NodeId;
 
 /// A call arrives: a thread works on it, or it waits, or it is rejected.

@@ -1,10 +1,11 @@
 //! What a fault does to each caller's breaker, and how long a breaker takes to notice the repair.
 
-use super::params::{self, CALLS_PER_S, Health, WAIT};
-use super::show::{callers, present, state_name};
-use super::watch::Watch;
-use super::{Caller, Calls, Message, SERVICE};
+use super::{present, state_name};
 use crate::circuit_breaker::breaker::{Results, State};
+use crate::circuit_breaker::guarded_calls::params::{self, CALLS_PER_S, Health, WAIT};
+use crate::circuit_breaker::guarded_calls::spec::callers;
+use crate::circuit_breaker::guarded_calls::spec::watch::Watch;
+use crate::circuit_breaker::guarded_calls::{Caller, Calls, Message, SERVICE};
 use crate::common::absence::{self, absent, lost_anyway, out_of_reach};
 use crate::common::text::ms_or_seconds;
 use engine::sim::free_play::{Aftermath, Ask, Fault, Work};

@@ -1,9 +1,9 @@
 //! Each breaker as a switch in its wire, and at its caller the last calls, or the wait until it tries again.
 
-use super::params::{self, Health, health, settings};
-use super::show::present;
-use super::{Caller, Calls, SERVICE, Timer, Volatile};
+use super::present;
 use crate::circuit_breaker::breaker::{Breaker, Results, Settings, State};
+use crate::circuit_breaker::guarded_calls::params::{self, Health, health, settings};
+use crate::circuit_breaker::guarded_calls::{Caller, Calls, SERVICE, Timer, Volatile};
 use crate::common::scene::{latest, places, time_left};
 use crate::common::text::seconds;
 use engine::sim::scene::{Fill, Knob, Level, Look, Piece, Scene, Seat, Slots, Symbol};

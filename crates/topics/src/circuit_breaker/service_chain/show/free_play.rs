@@ -1,8 +1,11 @@
 //! What a fault does to the chain: threads that wait, calls that time out, and the backlog after a repair.
 
-use super::audit::Audit;
-use super::params::{LAST_PERCENT, REQUESTS_PER_S, THREADS, TIME_OUT};
-use super::{Call, Chain, Message, USERS};
+use crate::circuit_breaker::service_chain::message::Message;
+use crate::circuit_breaker::service_chain::params::{
+    LAST_PERCENT, REQUESTS_PER_S, THREADS, TIME_OUT,
+};
+use crate::circuit_breaker::service_chain::spec::audit::Audit;
+use crate::circuit_breaker::service_chain::{Call, Chain, USERS};
 use crate::common::absence::{absent, lost_anyway, out_of_reach};
 use crate::common::text::{ms_or_seconds, several};
 use engine::sim::free_play::{Aftermath, Ask, Fault, Work};

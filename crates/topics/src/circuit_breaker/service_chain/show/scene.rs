@@ -1,10 +1,10 @@
 //! Each service's pool of threads as it fills, the line in front of it, and what the users get.
 
-use super::meter::Health;
-use super::params::{BREAKER, REQUESTS_PER_S, THREADS, TIMEOUT};
 use super::plot::successes;
-use super::{Chain, Request, USERS, Volatile};
 use crate::circuit_breaker::breaker::State;
+use crate::circuit_breaker::service_chain::meter::Health;
+use crate::circuit_breaker::service_chain::params::{BREAKER, REQUESTS_PER_S, THREADS, TIMEOUT};
+use crate::circuit_breaker::service_chain::{Chain, Request, USERS, Volatile};
 use crate::common::scene::{asking, dress_nodes, meaning, pausing, places};
 use crate::common::text::several;
 use engine::sim::scene::{

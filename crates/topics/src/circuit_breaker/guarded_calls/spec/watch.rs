@@ -1,8 +1,10 @@
 //! What an observer sees of each breaker: its state, the calls that leave, and how they end.
 
-use super::params::{self, CALLS_PER_S, Health};
-use super::{Caller, Calls, Message, SERVICE, Status, Timer, Volatile};
 use crate::circuit_breaker::breaker::{Results, State};
+use crate::circuit_breaker::guarded_calls::params::{self, CALLS_PER_S, Health};
+use crate::circuit_breaker::guarded_calls::{
+    Caller, Calls, Message, SERVICE, Status, Timer, Volatile,
+};
 use engine::sim::sorted::SortedMap;
 use engine::sim::{NodeId, Timers, Transition};
 

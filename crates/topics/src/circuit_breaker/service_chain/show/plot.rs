@@ -1,6 +1,6 @@
 //! The share of the users' requests that have succeeded, in the course of the run.
 
-use super::meter::{Meter, SECONDS};
+use crate::circuit_breaker::service_chain::meter::{Meter, SECONDS};
 use crate::common::text::several;
 use engine::sim::Tone;
 use engine::sim::scene::{Fill, Marker, Plot, Stroke};

@@ -1,13 +1,15 @@
 //! What a caller does, one function a rule: users and services alike.
 
-use super::meter::Counts;
-use super::params::{
+use super::server;
+use crate::circuit_breaker::backoff::pause_us;
+use crate::circuit_breaker::breaker::{HYSTRIX_WAIT_US, Outcome, Settings};
+use crate::circuit_breaker::service_chain::message::{Message, Timer};
+use crate::circuit_breaker::service_chain::meter::Counts;
+use crate::circuit_breaker::service_chain::params::{
     self, ATTEMPTS, BREAKER, BULKHEAD, DEADLINES, FIRST_PAUSE, LAST_PERCENT, REQUESTS_PER_S,
     RETRY_BUDGET, TIME_OUT, TIMEOUT,
 };
-use super::{Call, Cx, Job, Message, Request, This, Timer, USERS, draw_us, server, signed};
-use crate::circuit_breaker::backoff::pause_us;
-use crate::circuit_breaker::breaker::{HYSTRIX_WAIT_US, Outcome, Settings};
+use crate::circuit_breaker::service_chain::{Call, Cx, Job, Request, This, USERS, draw_us, signed};
 use engine::sim::NodeId;
 use engine::sim::limits::DELAY_US_MAX;
 

@@ -1,7 +1,7 @@
 //! The users' requests as an observer counts them, against which their own meter is checked.
 
-use super::message::{Command, Message, Timer};
-use super::{Chain, USERS};
+use crate::circuit_breaker::service_chain::message::{Command, Message, Timer};
+use crate::circuit_breaker::service_chain::{Chain, USERS};
 use engine::sim::{Broken, Choice, Commands as _, Timers as _, Transition};
 
 /// What has happened to the users since they last started.
