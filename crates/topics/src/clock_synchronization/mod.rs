@@ -3,16 +3,17 @@
 
 pub mod discipline;
 pub mod exchange;
-mod face;
 mod ptp;
 mod readings;
 mod resolver;
 pub mod selection;
+mod show;
 mod synchronization;
 pub mod timestamps;
 
-use super::{Entry, Topic, Workload};
+use crate::{Entry, Topic, Workload};
 use engine::sim::{Conditions, Erased, ExhibitKind, Latency, NodeId, World};
+use timestamps::export;
 
 const ACROSS_TOWN: Conditions = Conditions::faultless(Latency::Uniform(20_000, 40_000));
 /// A data center in slow motion.
@@ -62,7 +63,7 @@ pub const TOPIC: Topic = Topic {
             source: "Corbett et al., Spanner, 2012; Kulkarni et al., Logical Physical Clocks, 2014",
             summary: "The write with the higher timestamp wins. Timestamps come from a clock, from TrueTime, or from a hybrid logical clock.",
             algorithm: &TIMESTAMPS,
-            workload: Some(Workload::Clients(&timestamps::export::CLIENTS)),
+            workload: Some(Workload::Clients(&export::CLIENTS)),
             nodes: (2, 3, 5),
             network: ACROSS_TOWN,
         },

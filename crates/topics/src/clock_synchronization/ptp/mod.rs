@@ -11,16 +11,18 @@
 //! The switch is an end-to-end transparent clock. All clocks are one-step: a timestamp leaves in the
 //! packet that it is of. The master is given; nobody elects it.
 
-mod free_play;
-mod promises;
+mod params;
 mod rules;
-mod scene;
 mod show;
+mod spec;
 
 use super::discipline::Correction;
+use crate::common::text::{clock_ms, ms};
 use engine::sim::sorted::SortedMap;
-use engine::sim::tuning::SIZE;
-use engine::sim::{Context, Env, Never, Node, NodeId, ParamSpec, Protocol, Timers, Tuning, params};
+use engine::sim::{
+    Context, Env, MessageKind, Messages, Never, Node, NodeId, ParamSpec, Protocol, Timers, Tone,
+};
+use spec::truth;
 
 type Cx<'a> = Context<'a, Ptp>;
 
@@ -32,32 +34,6 @@ const SWITCH: NodeId = NodeId(1);
 const FIRST_SLAVE: u16 = 2;
 /// When the master sends its first Sync, after it has started.
 const FIRST_SYNC_US: u64 = 10_000;
-
-/// What the rules protect.
-const ONLY_LINKS: &str = "only-links-mislead";
-
-params! {
-    /// How often the grandmaster sends a Sync.
-    pub INTERVAL = interval_ms("Sync interval"): 100..=10_000 ms, default 500;
-
-    /// A packet waits in the switch for a random time, at most this long, while others are sent.
-    pub QUEUE = queue_ms("Max switch delay"): 0..=100 ms, default 10;
-
-    /// How long a packet may take between the network card and the program that reads the clock.
-    STACK = stack_ms("Max software delay"): 0..=100 ms, default 5;
-
-    /// The switch adds to each packet how long it held it, and the client subtracts that. Without
-    /// this rule the wait is mistaken for delay on the link.
-    RESIDENCE = residence("Subtract the time in the switch"): rule protects ONLY_LINKS;
-
-    /// The network card notes when a packet passes. Without this rule a program does, a little too
-    /// early or too late.
-    HARDWARE = hardware("Take timestamps in hardware"): rule protects ONLY_LINKS;
-}
-
-const TUNING: Tuning = Tuning::new(&[SIZE, "interval_ms", "queue_ms", "stack_ms"])
-    .counting("clock", "clocks", FIRST_SLAVE)
-    .with_live(&["interval_ms", "queue_ms", "stack_ms"]);
 
 /// What a node has in memory.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -123,6 +99,57 @@ pub struct Packet {
     pub body: Body,
 }
 
+const SYNC: MessageKind = MessageKind::request(
+    "Sync",
+    "S",
+    Tone::Leader,
+    "The time at which it left the grandmaster: t1.",
+);
+const DELAY_REQ: MessageKind = MessageKind::request(
+    "Delay_Req",
+    "?",
+    Tone::Candidate,
+    "When does this packet reach the grandmaster?",
+);
+const DELAY_RESP: MessageKind =
+    MessageKind::reply("Delay_Resp", "t4", Tone::Leader, "When the Delay_Req arrived: t4.");
+
+impl Messages for Packet {
+    const KINDS: &'static [MessageKind] = &[SYNC, DELAY_REQ, DELAY_RESP];
+
+    fn kind(&self) -> &'static MessageKind {
+        match self.body {
+            Body::Sync(_) => &SYNC,
+            Body::DelayReq => &DELAY_REQ,
+            Body::DelayResp(_) => &DELAY_RESP,
+        }
+    }
+    fn describe(&self) -> String {
+        let held = ms(self.corrected_us);
+        let slave = self.slave;
+        match self.body {
+            Body::Sync(t1) => {
+                format!("Sync for clock {slave}: it left at {}, held for {held}", clock_ms(t1))
+            }
+            Body::DelayReq => format!("Delay_Req of clock {slave}, held for {held}"),
+            Body::DelayResp(t4) => {
+                format!(
+                    "Delay_Resp for clock {slave}: it arrived at {}, held for {held}",
+                    clock_ms(t4)
+                )
+            }
+        }
+    }
+    fn label(&self) -> String {
+        let word = match self.body {
+            Body::Sync(_) => "Sync",
+            Body::DelayReq => "Delay request",
+            Body::DelayResp(_) => "Delay response",
+        };
+        word.to_owned()
+    }
+}
+
 /// What a packet says.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Body {
@@ -151,9 +178,9 @@ impl Protocol for Ptp {
     type Message = Packet;
     type Timer = Timer;
     type Command = Never;
-    type Ghost = show::Truth;
+    type Ghost = truth::Truth;
 
-    const PARAMS: &'static [ParamSpec] = PARAMS;
+    const PARAMS: &'static [ParamSpec] = params::PARAMS;
 
     fn blank_disk(_: &Env<'_>) {}
     fn on_start((): &mut (), cx: &mut Cx<'_>) -> Volatile {

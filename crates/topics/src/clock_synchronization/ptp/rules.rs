@@ -1,9 +1,7 @@
 //! The rules, one function each.
 
-use super::{
-    Body, Cx, FIRST_SLAVE, HARDWARE, Held, INTERVAL, MASTER, Measured, Packet, QUEUE, RESIDENCE,
-    STACK, SWITCH, Slave, Synced, Timer,
-};
+use super::params::{HARDWARE, INTERVAL, QUEUE, RESIDENCE, STACK};
+use super::{Body, Cx, FIRST_SLAVE, Held, MASTER, Measured, Packet, SWITCH, Slave, Synced, Timer};
 use crate::clock_synchronization::exchange::offset_from_master_us;
 use crate::clock_synchronization::readings::{signed, signed_ms};
 use engine::sim::NodeId;

@@ -10,12 +10,10 @@
 //! The report gives neither the smoothing nor the weighted choice in full, so both formulas are this
 //! playground's. A lookup has no timeout here: one that is lost is never answered.
 
-mod free_play;
 mod params;
-mod promises;
 mod rules;
-mod scene;
 mod show;
+mod spec;
 
 use engine::sim::{Context, Env, Messages, Never, Node, NodeId, ParamSpec, Protocol, Timers};
 
@@ -160,7 +158,7 @@ impl Protocol for UpstreamTiming {
     type Message = Message;
     type Timer = Timer;
     type Command = Never;
-    type Ghost = promises::Truth;
+    type Ghost = spec::Truth;
 
     const PARAMS: &'static [ParamSpec] = params::PARAMS;
 

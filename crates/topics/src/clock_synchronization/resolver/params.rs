@@ -1,6 +1,6 @@
 //! What the reader may set.
 
-use super::promises::{NO_QUERY_FAILS, NOT_OVERSTATED};
+use super::spec::{NO_QUERY_FAILS, NOT_OVERSTATED};
 use engine::sim::tuning::SIZE;
 use engine::sim::{Tuning, params};
 

@@ -12,24 +12,20 @@
 //! measures is how far others are ahead of the oscillator, so a measurement stays good while the
 //! clock is corrected.
 
-mod free_play;
 mod params;
-mod past;
-mod plot;
-mod promises;
 mod rules;
-mod scene;
 mod show;
-mod truth;
+mod spec;
 
 use super::discipline::Correction;
 use super::exchange::Exchange;
-use crate::clock_synchronization::readings::signed_ms;
+use super::readings::signed_ms;
 use crate::common::text::clock_ms;
 use engine::sim::sorted::SortedMap;
 use engine::sim::{
     Context, Env, Messages, Never, Node, NodeId, ParamSpec, Params, Protocol, Timers,
 };
+use spec::truth;
 
 type Cx<'a> = Context<'a, Synchronization>;
 type This<'a> = Node<'a, Synchronization>;
@@ -139,7 +135,7 @@ pub enum Message {
         clock_ms(*t3),
         root.stratum
     )]
-    #[label("It is {}", scene::time_of_day(*t3))]
+    #[label("It is {}", time_of_day(*t3))]
     Answer { t1: i64, t2: i64, t3: i64, told_us: i64, root: Root },
     /// How much the node should adjust its clock.
     ///
@@ -190,4 +186,14 @@ impl Protocol for Synchronization {
             Timer::Average => rules::average(node, cx),
         }
     }
+}
+
+/// What the clocks show as the run begins, in milliseconds of the day.
+const NOON_MS: i64 = 12 * 3_600_000;
+
+/// A clock's reading, as its face shows it: "12:00:07.004".
+fn time_of_day(clock_us: i64) -> String {
+    let ms = (NOON_MS + (clock_us + 500).div_euclid(1_000)).rem_euclid(2 * NOON_MS);
+    let seconds = ms / 1_000;
+    format!("{}:{:02}:{:02}.{:03}", seconds / 3_600, seconds / 60 % 60, seconds % 60, ms % 1_000)
 }

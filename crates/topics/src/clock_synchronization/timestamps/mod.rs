@@ -6,18 +6,17 @@
 //! "Logical Physical Clocks", 2014).
 
 pub(super) mod export;
-mod free_play;
 pub mod hybrid;
 mod params;
-mod promises;
 mod rules;
-mod scene;
 mod show;
+mod spec;
 
 use crate::common::text::clock_ms;
 use engine::sim::{CommandId, Context, Env, Messages, Node, NodeId, ParamSpec, Protocol, Timers};
 use hybrid::Hybrid;
 use params::Store;
+use spec::past;
 use std::fmt;
 
 type Cx<'a> = Context<'a, Timestamps>;
@@ -92,7 +91,7 @@ impl Protocol for Timestamps {
     type Message = Replicate;
     type Timer = Passed;
     type Command = Store;
-    type Ghost = show::Past;
+    type Ghost = past::Past;
 
     const PARAMS: &'static [ParamSpec] = params::PARAMS;
 

@@ -1,9 +1,10 @@
 //! Each clock's face, the packets that wait in the switch, and the arithmetic of one exchange.
 
-use super::show::{readings, slave};
-use super::{Body, Measured, Ptp, SWITCH, Volatile};
-use crate::clock_synchronization::face::face;
+use crate::clock_synchronization::ptp::spec::slave;
+use crate::clock_synchronization::ptp::spec::truth::readings;
+use crate::clock_synchronization::ptp::{Body, Measured, Ptp, SWITCH, Volatile};
 use crate::clock_synchronization::readings::signed_ms;
+use crate::clock_synchronization::show::face;
 use crate::common::scene::{hue, latest, put_filled, put_some};
 use crate::common::text::ms;
 use engine::sim::scene::{Piece, Scene, Seat, Slots};

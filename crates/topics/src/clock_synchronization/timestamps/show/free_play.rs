@@ -1,8 +1,8 @@
 //! What a fault does to the copies of the value. No node needs another to stamp a write.
 
-use super::params::{Source, source};
-use super::show::Past;
-use super::{Replicate, Timestamps, Write};
+use crate::clock_synchronization::timestamps::params::{Source, source};
+use crate::clock_synchronization::timestamps::spec::past::Past;
+use crate::clock_synchronization::timestamps::{Replicate, Timestamps, Write};
 use crate::common::absence::{absent, lost_anyway, out_of_reach};
 use crate::common::reach::running;
 use engine::sim::free_play::{Aftermath, Ask, Fault, Work};

@@ -1,10 +1,9 @@
 //! What each clock has shown lately. Between two changes a clock follows a formula, so only the changes
 //! are kept, and a plot can be exact at any moment.
 
-use super::params;
-use super::{Claim, Synchronization};
 use crate::clock_synchronization::discipline::Correction;
 use crate::clock_synchronization::readings::{Reading, signed};
+use crate::clock_synchronization::synchronization::{Claim, Synchronization, params};
 use engine::sim::{LocalClock, NodeId, Params, Transition};
 use std::rc::Rc;
 

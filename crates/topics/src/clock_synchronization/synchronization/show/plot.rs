@@ -1,11 +1,11 @@
 //! How far each clock has been from the true time, within the band that its node allows for.
 
-use super::params::{self, POLL};
-use super::past::Change;
-use super::show::is_server;
-use super::truth::Truth;
-use super::{Message, Synchronization};
 use crate::clock_synchronization::readings::{Reading, signed};
+use crate::clock_synchronization::synchronization::params::{self, POLL};
+use crate::clock_synchronization::synchronization::spec::invariants::is_server;
+use crate::clock_synchronization::synchronization::spec::past::Change;
+use crate::clock_synchronization::synchronization::spec::truth::Truth;
+use crate::clock_synchronization::synchronization::{Message, Synchronization};
 use crate::common::outages::Window;
 use crate::common::scene::{clock_at, hue, recent};
 use crate::common::text::whole_ms;

@@ -1,10 +1,11 @@
 //! What a fault does to a clock, and to what its node knows of the time.
 
-use super::params::{self, DRIFT, Method};
-use super::show::{is_server, reading};
-use super::truth::Truth;
-use super::{Message, Synchronization};
 use crate::clock_synchronization::readings::{ahead, signed, within_ms};
+use crate::clock_synchronization::synchronization::params::{self, DRIFT, Method};
+use crate::clock_synchronization::synchronization::spec::invariants::is_server;
+use crate::clock_synchronization::synchronization::spec::reading;
+use crate::clock_synchronization::synchronization::spec::truth::Truth;
+use crate::clock_synchronization::synchronization::{Message, Synchronization};
 use crate::common::absence::{lost_anyway, out_of_reach, present};
 use engine::sim::free_play::{Aftermath, Fault, Work};
 use engine::sim::{Cluster, MessageId, NodeId};

@@ -1,8 +1,9 @@
 //! What a fault does to the queries, and to what the server has timed.
 
-use super::promises::Truth;
-use super::show::server;
-use super::{FIRST_RESOLVER, Message, SERVER, UpstreamTiming, VISITOR};
+use crate::clock_synchronization::resolver::spec::{Truth, server};
+use crate::clock_synchronization::resolver::{
+    FIRST_RESOLVER, Message, SERVER, UpstreamTiming, VISITOR,
+};
 use crate::common::absence::{absent, lost_anyway, present};
 use engine::sim::free_play::{Aftermath, Fault, Work};
 use engine::sim::{Cluster, NodeId};

@@ -2,10 +2,10 @@
 //! its answer took.
 
 use super::plot::{plot, rough};
-use super::show::is_server;
-use super::truth::Truth;
-use super::{Message, Synchronization};
 use crate::clock_synchronization::readings::signed;
+use crate::clock_synchronization::synchronization::spec::invariants::is_server;
+use crate::clock_synchronization::synchronization::spec::truth::Truth;
+use crate::clock_synchronization::synchronization::{Message, Synchronization, time_of_day};
 use crate::common::reach::can_ask;
 use crate::common::scene::{arrived, hue, recent, row, single};
 use crate::common::text::ms;
@@ -14,8 +14,6 @@ use engine::sim::{Choice, Cluster, Event, Flight, NodeId, Tone, Trace};
 
 /// A shorter round trip can't mislead a client by much, and gets no bars.
 const TRIP_US_MIN: i64 = 10_000;
-/// What the clocks show as the run begins, in milliseconds of the day.
-const NOON_MS: i64 = 12 * 3_600_000;
 
 pub fn staging(nodes: u16) -> Staging {
     let staging = Staging::default().has_knobs(true);
@@ -77,13 +75,6 @@ fn has_lost_its_sources(cluster: &Cluster<'_, Synchronization>, node: NodeId) ->
     };
     let is_synced = memory.claim.is_some() && !memory.exchanges.is_empty();
     is_synced && !memory.exchanges.keys().any(can_reach)
-}
-
-/// A clock's reading, as its face shows it: "12:00:07.004".
-pub fn time_of_day(clock_us: i64) -> String {
-    let ms = (NOON_MS + (clock_us + 500).div_euclid(1_000)).rem_euclid(2 * NOON_MS);
-    let seconds = ms / 1_000;
-    format!("{}:{:02}:{:02}.{:03}", seconds / 3_600, seconds / 60 % 60, seconds % 60, ms % 1_000)
 }
 
 /// The two ways of an exchange, each against the half that the client assumes.

@@ -1,9 +1,10 @@
 //! Each node's clock and the value that it holds, above the writes in their real and their stamped order.
 
-use super::params::{Source, source};
-use super::show::{Past, reading};
-use super::{Replicate, Timestamps, Write};
-use crate::clock_synchronization::face::face;
+use super::reading;
+use crate::clock_synchronization::show::face;
+use crate::clock_synchronization::timestamps::params::{Source, source};
+use crate::clock_synchronization::timestamps::spec::past::Past;
+use crate::clock_synchronization::timestamps::{Replicate, Timestamps, Write};
 use crate::common::scene::{arrived, asking};
 use crate::common::text::whole_ms;
 use engine::sim::scene::{Drawing, Fill, Knob, Lanes, Piece, Pin, Scene, Seat, Slots};

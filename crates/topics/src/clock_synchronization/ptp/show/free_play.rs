@@ -1,8 +1,8 @@
 //! What a fault does to the exchanges between the master and the clocks that follow it.
 
-use super::promises::reaches_master;
-use super::show::{Truth, slave, true_offset_us};
-use super::{FIRST_SLAVE, MASTER, Ptp, SWITCH};
+use crate::clock_synchronization::ptp::spec::truth::Truth;
+use crate::clock_synchronization::ptp::spec::{reaches_master, slave, true_offset_us};
+use crate::clock_synchronization::ptp::{FIRST_SLAVE, MASTER, Ptp, SWITCH};
 use crate::clock_synchronization::readings::ahead;
 use crate::common::absence::{absent, lost_anyway, named};
 use crate::common::reach::running;

@@ -1,7 +1,9 @@
 //! Below the nodes: the server's last subtraction, and its timings and average for each resolver.
 
-use super::show::{average, duration, is_negative, rounded_ms, server, visitor};
-use super::{SERVER, Timing, Upstream, UpstreamTiming, VISITOR};
+use crate::clock_synchronization::resolver::spec::{
+    average, duration, is_negative, rounded_ms, server, visitor,
+};
+use crate::clock_synchronization::resolver::{SERVER, Timing, Upstream, UpstreamTiming, VISITOR};
 use crate::common::scene::clock_at;
 use engine::sim::scene::{Board, Fill, Knob, Piece, Scene, Seat, Slots, Staging};
 use engine::sim::{Choice, Cluster, NodeId, Status, Tone, list};

@@ -1,10 +1,10 @@
 //! What nobody in the cluster can know: how far clocks really are apart, and which one went back.
 
-use super::params::{self, POLL};
 use super::past::Past;
-use super::{Measured, Message, Synchronization};
 use crate::clock_synchronization::discipline::Correction;
 use crate::clock_synchronization::readings::{Record, signed};
+use crate::clock_synchronization::synchronization::params::{self, POLL};
+use crate::clock_synchronization::synchronization::{Measured, Message, Synchronization};
 use crate::common::outages::Outages;
 use engine::sim::sorted::{SortedMap, SortedSet};
 use engine::sim::{Choice, NodeId, Transition};
@@ -15,8 +15,8 @@ type Seen<'a> = Transition<'a, Synchronization>;
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Truth {
     pub record: Record,
-    pub(super) past: Past,
-    pub(super) outages: Outages,
+    pub past: Past,
+    pub outages: Outages,
     /// Whether anybody has asked for the time. Before that, clocks may be set as one likes.
     pub has_begun: bool,
     /// Time servers whose clocks have been wrong since then.
