@@ -12,26 +12,24 @@
 //! ```
 //!
 //! - `client`: a session; `replica`: the copies; `quorum`: two phases; `history`: what the models
-//!   say about a run; `promises`: which store promises which of them.
+//!   say about a run; `spec`: which store promises which of them.
 
-mod bars;
-mod client;
-mod free_play;
-mod history;
 mod params;
-mod promises;
-mod quorum;
-mod replica;
-mod scene;
+mod rules {
+    pub mod client;
+    mod quorum;
+    pub mod replica;
+}
 mod show;
+mod spec;
 mod state;
-mod watch;
 
 use engine::sim::{
     ArgumentKind, CommandId, Commands, Context, Env, Node, NodeId, Outcome, ParamSpec, Protocol,
     Request,
 };
-pub use history::{JUDGED_MAX, Observed};
+use rules::{client, replica};
+pub use spec::history::{JUDGED_MAX, Observed};
 use state::{Copies, Message, Session, Stable, Timer, Volatile};
 
 /// Nodes 0 to 2 are replicas.
@@ -101,8 +99,8 @@ impl Commands for Command {
 
     fn in_words(&self) -> Option<String> {
         Some(match self {
-            Self::Write { key, value } => format!("write {} = {value}", show::key_name(*key)),
-            Self::Read { key } => format!("read {}", show::key_name(*key)),
+            Self::Write { key, value } => format!("write {} = {value}", key_name(*key)),
+            Self::Read { key } => format!("read {}", key_name(*key)),
             Self::Move(replica) => format!("move to replica {replica}"),
         })
     }
@@ -164,4 +162,8 @@ impl Protocol for Store {
             _ => cx.reply(id, Outcome::Refused("this is a replica: ask a client, A or another")),
         }
     }
+}
+
+fn key_name(key: u8) -> &'static str {
+    KEYS.get(usize::from(key)).copied().unwrap_or_default()
 }

@@ -1,8 +1,11 @@
 //! What replicas and clients hold, and what they tell each other.
 
-use super::{CLIENTS, KEYS, REPLICAS};
-use crate::common::quorum_register::{self, Disk, Register, Round, Stamp};
-use engine::sim::{CommandId, NodeId, Timers};
+use super::{CLIENTS, KEYS, REPLICAS, key_name};
+use crate::common::quorum_register::{
+    self, Disk, QUERY, Register, Round, STATE, STORE, STORED, Stamp,
+};
+use crate::common::text::vector;
+use engine::sim::{CommandId, MessageKind, Messages, NodeId, Timers, Tone, list};
 
 /// How many writes of each replica; Terry et al. call it a version vector.
 pub type Vector = [u32; REPLICAS as usize];
@@ -201,4 +204,127 @@ impl Message {
             _ => return None,
         })
     }
+}
+
+const WRITE: MessageKind =
+    MessageKind::request("Write", "W", Tone::Candidate, "A client asks its replica to write.");
+const READ: MessageKind =
+    MessageKind::request("Read", "R", Tone::Follower, "A client asks its replica to read.");
+const WROTE: MessageKind = MessageKind::reply(
+    "Wrote",
+    "ok",
+    Tone::Candidate,
+    "The client is told that its write is done.",
+);
+const VALUE: MessageKind = MessageKind::reply(
+    "Value",
+    "val",
+    Tone::Follower,
+    "The client is told what the register holds.",
+);
+const SUBMIT: MessageKind = MessageKind::request(
+    "Submit",
+    "SUB",
+    Tone::Candidate,
+    "Total order: a write on its way to the sequencer.",
+);
+const UPDATE: MessageKind = MessageKind::request(
+    "Update",
+    "UP",
+    Tone::Good,
+    "A numbered write on its way to the other copies.",
+);
+const ASK: MessageKind =
+    MessageKind::request("Ask", "ask", Tone::Neutral, "Anti-entropy: these are the writes I have.");
+const UPDATES: MessageKind = MessageKind::reply(
+    "Updates",
+    "UPS",
+    Tone::Good,
+    "Anti-entropy: these are the writes you lack.",
+);
+
+impl Messages for Message {
+    const KINDS: &'static [MessageKind] =
+        &[WRITE, READ, WROTE, VALUE, QUERY, STATE, STORE, STORED, SUBMIT, UPDATE, ASK, UPDATES];
+
+    fn kind(&self) -> &'static MessageKind {
+        match self {
+            Message::Write { .. } => &WRITE,
+            Message::Read { .. } => &READ,
+            Message::Wrote { .. } => &WROTE,
+            Message::Value { .. } => &VALUE,
+            Message::Query { .. } => &QUERY,
+            Message::State { .. } => &STATE,
+            Message::Store { .. } => &STORE,
+            Message::Stored { .. } => &STORED,
+            Message::Submit(_) => &SUBMIT,
+            Message::Update(_) => &UPDATE,
+            Message::Ask(_) => &ASK,
+            Message::Updates(_) => &UPDATES,
+        }
+    }
+    fn describe(&self) -> String {
+        let needing = |needs: &Vector| {
+            if *needs == Vector::default() {
+                String::new()
+            } else {
+                format!(", at a copy that has {}", vector(needs))
+            }
+        };
+        match self {
+            Message::Write { key, value, needs, .. } => {
+                format!("Write {} = {value}{}", key_name(*key), needing(needs))
+            }
+            Message::Read { key, needs, .. } => {
+                format!("Read {}{}", key_name(*key), needing(needs))
+            }
+            Message::Wrote { .. } => "Wrote: done".to_owned(),
+            Message::Value { value, .. } => format!("Value: it holds {value}"),
+            Message::Query { .. }
+            | Message::State { .. }
+            | Message::Store { .. }
+            | Message::Stored { .. } => {
+                self.of_quorum().map_or_else(String::new, |message| message.describe(key_name))
+            }
+            Message::Submit(write) => format!("Submit {}", assignment(write)),
+            Message::Update(write) => {
+                format!(
+                    "Update {} of replica {}: {}, after {}",
+                    write.number,
+                    write.origin,
+                    assignment(write),
+                    vector(&write.after)
+                )
+            }
+            Message::Ask(has) => format!("Ask: I have {} writes of the replicas", vector(has)),
+            Message::Updates(writes) => format!("Updates: {}", assignments(writes)),
+        }
+    }
+    fn label(&self) -> String {
+        match self {
+            Self::Write { key, value, .. } => format!("Write {} = {value}", key_name(*key)),
+            Self::Read { key, .. } => format!("Read {}", key_name(*key)),
+            Self::Wrote { .. } => "Done".to_owned(),
+            Self::Value { value, .. } => format!("It holds {value}"),
+            Self::Submit(write) => format!("Submit {}", assignment(write)),
+            Self::Update(write) => format!("Copy {}", assignment(write)),
+            Self::Ask(_) => "Any news?".to_owned(),
+            Self::Updates(writes) => match &writes[..] {
+                [write] => format!("Copy {}", assignment(write)),
+                _ => format!("Copy {} writes", writes.len()),
+            },
+            _ => self
+                .of_quorum()
+                .map_or_else(|| self.kind().name.to_owned(), |it| it.label(key_name)),
+        }
+    }
+}
+
+/// "x = 7".
+pub fn assignment(write: &Write) -> String {
+    format!("{} = {}", key_name(write.key), write.value)
+}
+
+pub fn assignments(writes: &[Write]) -> String {
+    list(writes.iter().map(assignment), "none")
 }

@@ -1,10 +1,10 @@
 //! The quorum register among the stores: the rules that are on, and whom it answers.
 
-use super::params::{ASK_FIRST, MAJORITY, WRITE_BACK};
-use super::state::{Copies, Message, Work};
-use super::{Cx, REPLICAS};
 use crate::common::quorum::majority;
 use crate::common::quorum_register::{self, Replica, Round, Rules};
+use crate::consistency_models::store::params::{ASK_FIRST, MAJORITY, WRITE_BACK};
+use crate::consistency_models::store::state::{Copies, Message, Work};
+use crate::consistency_models::store::{Cx, REPLICAS};
 use engine::sim::NodeId;
 
 /// A client, and its request.

@@ -3,12 +3,15 @@
 //! In every store but the quorum register a write is numbered once and applied at each replica.
 //! What differs is who numbers it, when it may be applied, and whether it then stands.
 
-use super::params::{
+use super::quorum;
+use crate::common::quorum_register::{Disk, Register};
+use crate::consistency_models::store::params::{
     IN_SEQUENCE, SENDER_ORDER, SYNC, StoreKind, WAIT_FOR_DEPENDENCIES, WAIT_FOR_OWN_WRITE,
 };
-use super::state::{Copies, Message, Timer, Vector, Work, Write, dominates};
-use super::{Cx, REPLICAS, others, quorum};
-use crate::common::quorum_register::{Disk, Register};
+use crate::consistency_models::store::state::{
+    Copies, Message, Timer, Vector, Work, Write, dominates,
+};
+use crate::consistency_models::store::{Cx, REPLICAS, others};
 use engine::sim::NodeId;
 
 /// The replica that puts all writes in order (Attiya & Welch, "Sequential Consistency versus

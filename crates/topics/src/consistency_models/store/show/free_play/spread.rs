@@ -1,36 +1,17 @@
 //! What a fault does to writes on their way to the other copies, in the stores without a quorum.
 
-use super::super::params::{SYNC, StoreKind};
-use super::super::show::key_name;
-use super::super::state::{Copies, Message, Stable, Volatile, dominates};
-use super::{After, Nodes, replica_of, replicas};
-use crate::common::absence::absent;
+use super::{After, replicas};
 use crate::common::text::{seconds, several};
+use crate::consistency_models::store::key_name;
+use crate::consistency_models::store::params::SYNC;
+use crate::consistency_models::store::spec::stalls::Nodes;
+use crate::consistency_models::store::state::{Copies, Message, Stable, dominates};
 use engine::sim::NodeId;
 use engine::sim::free_play::Fault;
 
 fn copies<'a>(cluster: &Nodes<'a>, replica: NodeId) -> Option<&'a Copies> {
     let Stable::Replica(copies) = cluster.disk(replica)? else { return None };
     Some(copies)
-}
-
-/// Whether a client's request waits at its replica for what the session needs.
-pub fn is_held(cluster: &Nodes<'_>, client: NodeId) -> bool {
-    let memory = replica_of(cluster, client).and_then(|replica| cluster.memory(replica));
-    matches!(memory, Some(Volatile::Replica(work)) if work.held.iter().any(|(held, _)| *held == client))
-}
-
-/// Whether writes that a client's request may be waiting for are on their way to its replica.
-pub fn may_help(cluster: &Nodes<'_>, client: NodeId) -> bool {
-    let Some(replica) = replica_of(cluster, client) else { return false };
-    let is_held = is_held(cluster, client);
-    let needs_writes = is_held || StoreKind::of(cluster.params()) == StoreKind::TotalOrder;
-    let is_fetching = cluster.messages().any(|(id, message)| match message {
-        Message::Update(_) | Message::Updates(_) => id.to == replica,
-        Message::Ask(_) => is_held && id.from == replica,
-        _ => false,
-    });
-    needs_writes && is_fetching && absent(cluster.world(), client, [replica]).is_none()
 }
 
 /// The answer to dropping an update, or a question for updates.

@@ -2,13 +2,12 @@
 
 use super::bars::{WAIT_US_MAX, bars};
 use super::free_play::next_value;
-use super::history::Observed;
-use super::params::{MAJORITY, STICKY_SESSIONS, StoreKind};
-use super::show::key_name;
-use super::state::{Copies, Message, Stable, Volatile};
-use super::{CLIENTS, KEYS, REPLICAS, Store};
 use crate::common::quorum_register::Disk;
 use crate::common::scene::{asking, color_messages, dress_nodes, hue, sent};
+use crate::consistency_models::store::params::{MAJORITY, STICKY_SESSIONS, StoreKind};
+use crate::consistency_models::store::spec::history::Observed;
+use crate::consistency_models::store::state::{Copies, Message, Stable, Volatile};
+use crate::consistency_models::store::{CLIENTS, KEYS, REPLICAS, Store, key_name};
 use engine::sim::scene::{
     Board, Fill, Knob, Look, Piece, Region, Scene, Seat, Seats, Slots, Staging,
 };

@@ -1,15 +1,21 @@
-//! Which store promises which model, what all of them assume, and their progress.
+//! What the store promises: invariants, liveness, and assumptions.
 
-use super::free_play::why_stalled;
+pub mod facts;
+pub mod history;
+pub mod stalls;
+mod watch;
+
 use super::params::{PATIENCE, STORE, SYNC, StoreKind};
-use super::state::Stable;
+use super::state::{Message, Stable, Volatile};
 use super::{REPLICAS, Store};
+use crate::common::absence::absent;
 use crate::common::quorum::majority;
 use crate::common::quorum_register::reached;
 use crate::common::reach::why_no_quorum;
 use crate::common::sources::{FIXED_SETTING, PLAYGROUND_LIMIT};
-use engine::sim::{Assumption, Liveness, NodeId, Params, World};
+use engine::sim::{Assumption, Invariant, Liveness, NodeId, Params, World};
 use judge::Model;
+use stalls::{Nodes, why_stalled};
 
 const DISKS: &str = "Attiya, Bar-Noy & Dolev 1995: a crashed node never returns";
 const TOO_IMPATIENT: &str = "clients give up before the response can arrive";
@@ -25,6 +31,49 @@ const MODELS: &[&str] = &[
     "monotonic-reads",
 ];
 const TRIPS_US: u64 = 1_000_000;
+
+pub const INVARIANTS: &[Invariant<Store>] = &[
+    Invariant {
+        name: "linearizable",
+        sentence: "Each operation takes effect at one moment between its call and its return.",
+        check: |cluster, observed| observed.check(Model::Linearizable, cluster),
+    },
+    Invariant {
+        name: "sequential",
+        sentence: "One order of all operations explains every read and keeps the order of each client.",
+        check: |cluster, observed| observed.check(Model::Sequential, cluster),
+    },
+    Invariant {
+        name: "causal",
+        sentence: "Every client sees a write after the writes that it may depend on.",
+        check: |cluster, observed| observed.check(Model::Causal, cluster),
+    },
+    Invariant {
+        name: "pram",
+        sentence: "Every client sees the writes of any one client in the order in which they were made.",
+        check: |cluster, observed| observed.check(Model::Pram, cluster),
+    },
+    Invariant {
+        name: "monotonic-writes",
+        sentence: "The writes of one session are seen in the order in which they were made.",
+        check: |cluster, observed| observed.check(Model::MonotonicWrites, cluster),
+    },
+    Invariant {
+        name: "writes-follow-reads",
+        sentence: "A write is seen after the writes that its session had read.",
+        check: |cluster, observed| observed.check(Model::WritesFollowReads, cluster),
+    },
+    Invariant {
+        name: "read-your-writes",
+        sentence: "A session reads from a copy that has all its own earlier writes.",
+        check: |cluster, observed| observed.check(Model::ReadYourWrites, cluster),
+    },
+    Invariant {
+        name: "monotonic-reads",
+        sentence: "A session never reads an older state than it has already seen.",
+        check: |cluster, observed| observed.check(Model::MonotonicReads, cluster),
+    },
+];
 
 /// A model is promised only by the stores that are built for it, or for a stronger one.
 const fn store([name, sentence]: [&'static str; 2], gives: fn(&Params, u16) -> bool) -> Assumption {
@@ -123,4 +172,28 @@ fn why_silent(world: &World) -> Option<&'static str> {
     }
     // A request takes up to six messages, each of which may use a tenth of the time.
     (10 * params.us(PATIENCE) < 6 * answer_us(params, world.nodes())).then_some(TOO_IMPATIENT)
+}
+
+pub fn replica_of(cluster: &Nodes<'_>, client: NodeId) -> Option<NodeId> {
+    let Stable::Client(session) = cluster.disk(client)? else { return None };
+    Some(session.replica)
+}
+
+/// Whether a client's request waits at its replica for what the session needs.
+pub fn is_held(cluster: &Nodes<'_>, client: NodeId) -> bool {
+    let memory = replica_of(cluster, client).and_then(|replica| cluster.memory(replica));
+    matches!(memory, Some(Volatile::Replica(work)) if work.held.iter().any(|(held, _)| *held == client))
+}
+
+/// Whether writes that a client's request may be waiting for are on their way to its replica.
+fn may_help(cluster: &Nodes<'_>, client: NodeId) -> bool {
+    let Some(replica) = replica_of(cluster, client) else { return false };
+    let is_held = is_held(cluster, client);
+    let needs_writes = is_held || StoreKind::of(cluster.params()) == StoreKind::TotalOrder;
+    let is_fetching = cluster.messages().any(|(id, message)| match message {
+        Message::Update(_) | Message::Updates(_) => id.to == replica,
+        Message::Ask(_) => is_held && id.from == replica,
+        _ => false,
+    });
+    needs_writes && is_fetching && absent(cluster.world(), client, [replica]).is_none()
 }

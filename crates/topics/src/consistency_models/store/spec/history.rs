@@ -1,7 +1,7 @@
 //! The history of a run, and what the models of consistency say of it.
 
 use super::watch::Watch;
-use super::{CLIENTS, Command, KEYS, REPLICAS, Store};
+use crate::consistency_models::store::{CLIENTS, Command, KEYS, REPLICAS, Store};
 use crate::for_judge;
 use engine::sim::{Access, Broken, Cluster, Commands, History, NodeId, Operation, Transition};
 use judge::{Budget, Model, Verdict, consistency};
@@ -81,7 +81,7 @@ fn bit(model: Model) -> u16 {
 }
 
 /// What an operation is to the history.
-pub(super) fn reading(operation: &Operation) -> Option<(u16, u16, Access)> {
+pub fn reading(operation: &Operation) -> Option<(u16, u16, Access)> {
     let process = operation.node.0.checked_sub(REPLICAS)?;
     match Command::parse(&operation.call).ok()? {
         Command::Write { key, value } => Some((process, key.into(), Access::Write(value))),

@@ -1,7 +1,7 @@
 //! The history as bars that grow while their clients wait.
 
-use super::history::reading;
 use crate::common::history_lanes::{CALLS_SHOWN, lanes};
+use crate::consistency_models::store::spec::history::reading;
 use engine::sim::scene::Lanes;
 use engine::sim::{Call, History, Operation, Outcome};
 

@@ -1,11 +1,11 @@
 //! A client: one session, which asks one replica at a time and may move.
 
-use super::params::{
+use crate::consistency_models::store::params::{
     MONOTONIC_READS, MONOTONIC_WRITES, PATIENCE, READ_YOUR_WRITES, STICKY_SESSIONS, StoreKind,
     WRITES_FOLLOW_READS,
 };
-use super::state::{Message, Session, Timer, Vector, join};
-use super::{Command, Cx};
+use crate::consistency_models::store::state::{Message, Session, Timer, Vector, join};
+use crate::consistency_models::store::{Command, Cx};
 use engine::sim::{CommandId, Outcome, Switch};
 
 type Waiting = Option<(CommandId, u32)>;

@@ -2,20 +2,21 @@
 
 mod spread;
 
-use super::params::{MAJORITY, PATIENCE, StoreKind};
-use super::replica::SEQUENCER;
-use super::show::key_name;
-use super::state::{Message, Stable, Volatile};
-use super::{Command, KEYS, Observed, REPLICAS, Store};
 use crate::common::absence::{absent, lost_anyway, present};
 use crate::common::quorum::majority;
 use crate::common::quorum_register::Disk;
-use crate::common::reach::running;
+use crate::consistency_models::store::params::{MAJORITY, PATIENCE, StoreKind};
+use crate::consistency_models::store::rules::replica::SEQUENCER;
+use crate::consistency_models::store::spec::stalls::{
+    Nodes, awaited, client_of, clients, open_request, stuck_request,
+};
+use crate::consistency_models::store::spec::{self, replica_of};
+use crate::consistency_models::store::state::{Message, Stable};
+use crate::consistency_models::store::{Command, KEYS, Observed, REPLICAS, Store, key_name};
 use engine::sim::free_play::{Aftermath, Ask, Fault, Work};
-use engine::sim::{Cluster, CommandId, Commands, MessageId, Messages, NodeId};
+use engine::sim::{CommandId, Commands, MessageId, Messages, NodeId};
 
 type After<'a> = Aftermath<'a, Store>;
-type Nodes<'a> = Cluster<'a, Store>;
 
 const NEEDED: u16 = majority(REPLICAS);
 /// Longer than an operation takes.
@@ -70,22 +71,6 @@ pub fn next_value(cluster: &Nodes<'_>) -> i64 {
     written.max().unwrap_or(0) % VALUE_MAX + 1
 }
 
-/// Why the clients get nothing done, as a clause.
-pub fn why_stalled(cluster: &Nodes<'_>) -> Option<&'static str> {
-    if clients(cluster).next().is_none() {
-        return Some("no client is running");
-    }
-    let stuck = || clients(cluster).filter(|client| stuck_request(cluster, *client).is_some());
-    let is_cut_off = |node| {
-        matches!(cluster.disk(node), Some(Stable::Client(session))
-            if absent(cluster.world(), node, [session.replica]).is_some())
-    };
-    if stuck().any(is_cut_off) {
-        return Some("a client can't reach its replica");
-    }
-    stuck().next().map(|_| "a client's request hangs")
-}
-
 /// Whether a client's last request hangs, or has timed out.
 fn has_failed(cluster: &Nodes<'_>, client: NodeId) -> bool {
     if awaited(cluster, client).is_some() {
@@ -102,17 +87,8 @@ fn is_freed(after: &After<'_>, client: NodeId) -> bool {
         && can_be_served(after, client)
 }
 
-fn clients(cluster: &Nodes<'_>) -> impl Iterator<Item = NodeId> {
-    running(cluster.world(), REPLICAS..cluster.nodes())
-}
-
 fn replicas() -> impl Iterator<Item = NodeId> {
     (0..REPLICAS).map(NodeId)
-}
-
-fn replica_of(cluster: &Nodes<'_>, client: NodeId) -> Option<NodeId> {
-    let Stable::Client(session) = cluster.disk(client)? else { return None };
-    Some(session.replica)
 }
 
 fn can_be_served(cluster: &Nodes<'_>, client: NodeId) -> bool {
@@ -126,43 +102,9 @@ fn can_be_served(cluster: &Nodes<'_>, client: NodeId) -> bool {
     })
 }
 
-fn open_request(memory: &Volatile) -> Option<CommandId> {
-    let Volatile::Client(Some((id, _))) = memory else { return None };
-    Some(*id)
-}
-
-fn awaited(cluster: &Nodes<'_>, client: NodeId) -> Option<CommandId> {
-    open_request(cluster.memory(client)?)
-}
-
 fn command(cluster: &Nodes<'_>, id: CommandId) -> Option<Command> {
     let operation = cluster.operations().iter().rfind(|operation| operation.id == id)?;
     Command::parse(&operation.call).ok()
-}
-
-/// The client whose operation a message would take further.
-fn client_of(cluster: &Nodes<'_>, id: MessageId, message: &Message) -> Option<NodeId> {
-    if let Message::Submit(write) = message {
-        return Some(write.asked.0);
-    }
-    let Some(of_quorum) = message.of_quorum() else {
-        return [id.from, id.to].into_iter().find(|node| node.0 >= REPLICAS);
-    };
-    let (replica, number) = of_quorum.round(id);
-    let Volatile::Replica(work) = cluster.memory(replica)? else { return None };
-    let round = work.rounds.iter().find(|round| round.number == number)?;
-    let is_storing = matches!(message, Message::Store { .. } | Message::Stored { .. });
-    (round.is_storing == is_storing).then_some(round.client.0)
-}
-
-/// The request that a client waits for in vain: nothing that could help is on its way.
-fn stuck_request(cluster: &Nodes<'_>, client: NodeId) -> Option<CommandId> {
-    let request = awaited(cluster, client)?;
-    if spread::may_help(cluster, client) {
-        return None;
-    }
-    let mut helped = cluster.messages().filter_map(|(id, message)| client_of(cluster, id, message));
-    (!helped.any(|helped| helped == client)).then_some(request)
 }
 
 /// The dropped message, if it was part of this client's operation.
@@ -241,7 +183,7 @@ fn stalled(after: &After<'_>, client: NodeId) -> Option<String> {
         None if !after.can_talk(client, replica) => {
             format!("{}, and the client asks no other replica", absent(world, client, [replica])?)
         }
-        None if spread::is_held(after, client) => {
+        None if spec::is_held(after, client) => {
             format!("node {replica} lacks a write that the session needs, and couldn't fetch it")
         }
         None if StoreKind::of(after.params()) == StoreKind::TotalOrder => {
