@@ -10,23 +10,22 @@
 //!              ◀── Moved ───            old owner ◀────── Taken ─────── new owner      then the old one deletes it
 //! ```
 
-mod facts;
-mod free_play;
-mod ghost;
-mod membership;
 mod message;
 mod params;
-mod promises;
 mod retry;
-mod scene;
+mod rules {
+    pub mod membership;
+    pub mod storage;
+}
 mod show;
+mod spec;
 mod state;
-mod storage;
 
 use crate::Object;
 use engine::sim::{CommandId, Context, Env, Node, NodeId, ParamSpec, Protocol};
-use ghost::Ghost;
 use message::{Command, Message};
+use rules::{membership, storage};
+use spec::ghost::Ghost;
 use state::{Disk, Membership, Stable, Timer, Volatile};
 
 pub const OBJECT: Object = Object::Table { preloaded: params::KEYS, missing: storage::NO_SUCH_KEY };

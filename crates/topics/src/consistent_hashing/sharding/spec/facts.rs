@@ -1,11 +1,11 @@
 //! What captions and goals may refer to.
 
-use super::Store;
 use super::ghost::{disks, membership};
-use super::message::Message;
-use super::state::{Disk, Stable, View};
 use crate::consistent_hashing::placement::circle::capacity;
 use crate::consistent_hashing::placement::{Method, theory};
+use crate::consistent_hashing::sharding::Store;
+use crate::consistent_hashing::sharding::message::Message;
+use crate::consistent_hashing::sharding::state::{Disk, Stable, View};
 use engine::sim::sorted::sort_by_key;
 use engine::sim::{Bindings, Choice, Fact, NodeId, Observation};
 use std::cmp::Reverse;

@@ -1,14 +1,14 @@
 //! What a fault does to the store: a move that stalls, keys that nobody can read, or only a retry.
 
-use super::ghost::{Ghost, disk, disks, membership};
-use super::message::{Message, op_in_words};
-use super::params::{MEMBERS, RETRY};
-use super::promises::why_unanswered;
-use super::state::{View, Volatile};
-use super::{MEMBERSHIP, Store};
 use crate::common::absence::{absent, lost_anyway};
 use crate::common::reach::running;
 use crate::common::text::several;
+use crate::consistent_hashing::sharding::message::{Message, op_in_words};
+use crate::consistent_hashing::sharding::params::{MEMBERS, RETRY};
+use crate::consistent_hashing::sharding::spec::ghost::{Ghost, disk, disks, membership};
+use crate::consistent_hashing::sharding::spec::why_unanswered;
+use crate::consistent_hashing::sharding::state::{View, Volatile};
+use crate::consistent_hashing::sharding::{MEMBERSHIP, Store};
 use engine::sim::free_play::{Aftermath, Ask, Fault, Work};
 use engine::sim::{Choice, Cluster, Messages, NodeId};
 

@@ -1,8 +1,10 @@
 //! What a fault does to the caches: the balancer checks nobody's health, and retries nothing.
 
-use super::{BALANCER, Balancing, Desk, Message, Open, Volatile, desk};
 use crate::common::absence::{absent, lost_anyway};
 use crate::common::text::several;
+use crate::consistent_hashing::balancing::{
+    BALANCER, Balancing, Desk, Message, Open, Volatile, desk,
+};
 use engine::sim::Cluster;
 use engine::sim::free_play::{Aftermath, Fault};
 

@@ -2,16 +2,16 @@
 //! was on before the last change, so that one sees which have moved, and from where. A key that only crashed
 //! nodes hold is unreachable, and turns red.
 
-use super::ghost::{Ghost, disk, membership};
-use super::message::Message;
-use super::show::turn;
-use super::state::View;
-use super::{MEMBERSHIP, Store};
+use super::turn;
 use crate::common::scene::asking;
 use crate::common::text::several;
 use crate::consistent_hashing::node_tone;
 use crate::consistent_hashing::placement::Method;
 use crate::consistent_hashing::placement::circle::Spot;
+use crate::consistent_hashing::sharding::message::Message;
+use crate::consistent_hashing::sharding::spec::ghost::{Ghost, disk, membership};
+use crate::consistent_hashing::sharding::state::View;
+use crate::consistent_hashing::sharding::{MEMBERSHIP, Store};
 use engine::sim::scene::{
     Bin, Bins, Drawing, Fill, Grip, Knob, Piece, Press, Ring, Scene, Seat, Stop,
 };

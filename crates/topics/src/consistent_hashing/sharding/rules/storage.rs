@@ -3,11 +3,13 @@
 //! At any time one node gives out the versions of a key. Its next owner gets the key from the
 //! previous one, which from then on acts in the new view and takes no write in the old one.
 
-use super::message::{Ask, Command, Message, Op, op_in_words};
-use super::params::{BATCH, DELETE_AFTER_ACK, FETCH_MISSING};
-use super::retry::{self, Awaited};
-use super::state::{Disk, Memory, Open, Record, Timer, Version, View};
-use super::{Cx, MEMBERSHIP};
+use crate::consistent_hashing::sharding::message::{Ask, Command, Message, Op, op_in_words};
+use crate::consistent_hashing::sharding::params::{BATCH, DELETE_AFTER_ACK, FETCH_MISSING};
+use crate::consistent_hashing::sharding::retry::{self, Awaited};
+use crate::consistent_hashing::sharding::state::{
+    Disk, Memory, Open, Record, Timer, Version, View,
+};
+use crate::consistent_hashing::sharding::{Cx, MEMBERSHIP};
 use engine::sim::sorted::SortedSet;
 use engine::sim::{CommandId, NodeId, Outcome};
 use std::rc::Rc;

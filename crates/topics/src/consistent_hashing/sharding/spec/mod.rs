@@ -1,6 +1,8 @@
 //! What the store promises, and what it assumes for that.
 
-use super::ghost::{Ghost, disk, membership};
+pub mod facts;
+pub mod ghost;
+
 use super::message::{Command, Message};
 use super::params::{BATCH, KEYS, RETRY, rules};
 use super::state::Volatile;
@@ -11,6 +13,7 @@ use engine::sim::{
     Assumption, Broken, CommandId, Commands, Invariant, Liveness, NodeId, Outcome, Params, Status,
     World,
 };
+use ghost::{Ghost, disk, membership};
 
 /// The longest latency that the time for a move allows for, in microseconds.
 const TRIP_US: u64 = 100_000;

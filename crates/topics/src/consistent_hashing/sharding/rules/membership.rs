@@ -3,12 +3,12 @@
 //!
 //! It is one node here; a real membership is replicated by consensus, or spread by gossip.
 
-use super::Cx;
-use super::message::{Command, Message};
-use super::params::{self, MEMBERS, RETRY};
-use super::state::{DiskId, Membership, Timer, View};
 use crate::consistent_hashing::placement::circle::Spot;
 use crate::consistent_hashing::placement::{Member, Placement, Rules, equal_members};
+use crate::consistent_hashing::sharding::Cx;
+use crate::consistent_hashing::sharding::message::{Command, Message};
+use crate::consistent_hashing::sharding::params::{self, MEMBERS, RETRY};
+use crate::consistent_hashing::sharding::state::{DiskId, Membership, Timer, View};
 use engine::sim::{CommandId, NodeId, Outcome};
 use std::rc::Rc;
 

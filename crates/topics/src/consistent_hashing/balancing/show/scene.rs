@@ -1,7 +1,9 @@
 //! The requests in line at their servers, colored by whether they ask for the hot key.
 //! Without a hot key, the colors and a bar show hits and misses.
 
-use super::{BALANCER, Balancing, Desk, HOT, RECENT, Volatile, params};
+use crate::consistent_hashing::balancing::{
+    BALANCER, Balancing, Desk, HOT, RECENT, Volatile, desk, params,
+};
 use crate::consistent_hashing::placement::circle::capacity;
 use crate::consistent_hashing::placement::{METHODS, Method};
 use engine::sim::scene::{Level, Line, Lines, Piece, Scene, Seat};
@@ -39,7 +41,7 @@ fn has_hot_key(cluster: &Cluster<'_, Balancing>) -> bool {
 }
 
 fn hit_rate(cluster: &Cluster<'_, Balancing>) -> Level {
-    let (bits, answers) = super::desk(cluster).map_or((0, 0), |desk| desk.recent);
+    let (bits, answers) = desk(cluster).map_or((0, 0), |desk| desk.recent);
     let hits = bits.count_ones();
     let counted = answers.min(RECENT);
     Level::default()
@@ -50,7 +52,7 @@ fn hit_rate(cluster: &Cluster<'_, Balancing>) -> Level {
 }
 
 fn line(cluster: &Cluster<'_, Balancing>, node: NodeId) -> Line {
-    let Some(desk) = super::desk(cluster) else { return Line::default().node(node) };
+    let Some(desk) = desk(cluster) else { return Line::default().node(node) };
     let owns_hot_key = has_hot_key(cluster)
         && desk.placement.as_ref().and_then(|placement| placement.owner(HOT)) == Some(node);
     let most = bound(cluster, desk);

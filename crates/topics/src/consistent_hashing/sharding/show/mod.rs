@@ -1,10 +1,14 @@
 //! What the store shows: node views, the circle or what stands for it, the keys of each node,
 //! charts of load and movement.
 
-use super::ghost::{Ghost, disk, disks, membership};
+mod free_play;
+mod scene;
+
 use super::message::Message;
+use super::spec::ghost::{Ghost, disk, disks, membership};
+use super::spec::{self, facts};
 use super::state::{Stable, Timer, View, Volatile};
-use super::{MEMBERSHIP, Store, facts, free_play, promises, scene};
+use super::{MEMBERSHIP, Store};
 use crate::consistent_hashing::node_tone;
 use crate::consistent_hashing::placement::circle::{Circle, Spot};
 use crate::consistent_hashing::placement::{Method, Placement, Rules, theory};
@@ -28,9 +32,9 @@ const KEY: ItemKind = ItemKind::new(
 );
 
 impl Observe for Store {
-    const INVARIANTS: &'static [Invariant<Self>] = promises::INVARIANTS;
-    const ASSUMPTIONS: &'static [Assumption] = promises::ASSUMPTIONS;
-    const LIVENESS: &'static [Liveness] = promises::LIVENESS;
+    const INVARIANTS: &'static [Invariant<Self>] = spec::INVARIANTS;
+    const ASSUMPTIONS: &'static [Assumption] = spec::ASSUMPTIONS;
+    const LIVENESS: &'static [Liveness] = spec::LIVENESS;
     const FREE_PLAY: Option<FreePlay<Self>> =
         Some(FreePlay::new(free_play::consequence, free_play::next_work));
     const TUNING: Tuning = super::params::TUNING;

@@ -1,11 +1,13 @@
 //! What the balancer and its servers show: queues, caches, requests in flight over time, and how
 //! many requests each server got beside theory.
 
+mod free_play;
+mod scene;
+
+use super::spec::{self, Past, servers};
 use super::{
-    BALANCER, Balancing, Desk, HOT, Message, OVERLOADED, Past, RECENT, RELIEVED, Server, Timer,
-    Volatile, desk, free_play, params, scene,
+    BALANCER, Balancing, Desk, HOT, Message, OVERLOADED, Server, Timer, Volatile, desk, params,
 };
-use crate::common::absence::absent;
 use crate::consistent_hashing::node_tone;
 use crate::consistent_hashing::placement::Method;
 use engine::check::statistics::NORMAL;
@@ -13,16 +15,11 @@ use engine::sim::free_play::{FreePlay, Work};
 use engine::sim::scene::{Board, Scene, Staging};
 use engine::sim::series::number;
 use engine::sim::{
-    Actor, Assumption, Bindings, Broken, Cast, Cell, Choice, Cluster, Curve, Drawn, Exhibit, Fact,
-    Figure, Guide, GuideKind, Invariant, Item, ItemKind, Items, Layout, Ledger, LedgerRow, NodeId,
-    NodeView, Observation, Observe, Params, Point, Role, Scale, Series, Tone, Trace, Transition,
-    Tuning, list,
+    Actor, Assumption, Cast, Cell, Cluster, Curve, Drawn, Exhibit, Fact, Figure, Guide, GuideKind,
+    Invariant, Item, ItemKind, Items, Layout, Ledger, LedgerRow, NodeId, NodeView, Observe, Params,
+    Point, Role, Scale, Series, Tone, Trace, Transition, Tuning, list,
 };
 
-/// Caches are warm if at least this many of the recent answers come from them.
-const WARM: u32 = RECENT * 9 / 10;
-/// They are cold if fewer than this many do.
-const COLD: u32 = RECENT / 2;
 /// Requests of a queue that are drawn.
 const QUEUE_SHOWN: usize = 24;
 
@@ -30,83 +27,12 @@ const QUEUED: ItemKind =
     ItemKind::new("request", "requests", "A request, by the key that it asks for.");
 
 impl Observe for Balancing {
-    const INVARIANTS: &'static [Invariant<Self>] = &[Invariant {
-        name: "within-share",
-        sentence: "No server gets a request while it has its share of those in flight.",
-        check: |_, past| {
-            let Some((node, had, number)) = past.beyond_share else { return Ok(()) };
-            let says = format!(
-                "Node {node} already had its share of the open requests, {had}, and got request {number}."
-            );
-            Err(Broken { nodes: vec![node], says })
-        },
-    }];
-    const ASSUMPTIONS: &'static [Assumption] = &[Assumption::given(
-        [
-            "bounded-loads",
-            "The balancer bounds the loads.",
-            "a placement without a bound was chosen",
-        ],
-        "Mirrokni, Thorup and Zadimoghaddam 2018; HAProxy, hash-balance-factor",
-        |params, _| params::method(params) == Method::Bounded,
-    )];
+    const INVARIANTS: &'static [Invariant<Self>] = spec::INVARIANTS;
+    const ASSUMPTIONS: &'static [Assumption] = spec::ASSUMPTIONS;
     const FREE_PLAY: Option<FreePlay<Self>> =
         Some(FreePlay::new(free_play::consequence, |_, _| Work::Ongoing));
     const TUNING: Tuning = params::TUNING;
-    const FACTS: &'static [Fact<Self>] = &[
-        Fact::milestone("overloaded", "Node {node} has 20 requests or more.", |seen| {
-            let desk = desk(seen)?;
-            let node = servers(seen).find(|node| desk.held(*node) >= OVERLOADED)?;
-            Some(Bindings::node(node))
-        }),
-        Fact::milestone("relieved", "No node has more than {count} requests any longer.", |seen| {
-            seen.ghost().relieved.then(|| Bindings::default().with("count", RELIEVED))
-        }),
-        Fact::detail(
-            "passed-on",
-            "Node {node} has its share, so a request for key {key} goes on to node {other}.",
-            |seen| {
-                let last = desk(seen)?.decision.filter(|last| last.to != last.owner)?;
-                seen.sent().find(|(id, _)| id.from == BALANCER)?;
-                Some(
-                    Bindings::nodes([last.owner, last.to])
-                        .with("node", last.owner)
-                        .with("other", last.to)
-                        .with("key", last.key),
-                )
-            },
-        ),
-        Fact::milestone(
-            "caches-warm",
-            "At least nine of ten recent answers come from caches.",
-            |seen| hits(seen).filter(|hits| *hits >= WARM).map(|_| Bindings::default()),
-        ),
-        Fact::milestone(
-            "caches-cold",
-            "Fewer than half of the recent answers come from caches.",
-            |seen| {
-                let is_cold = seen.ghost().warm && hits(seen)? < COLD;
-                is_cold.then(Bindings::default)
-            },
-        ),
-        Fact::detail(
-            "answers-counted",
-            "{recent} requests after the change, {hits} of the last {recent} answers came from caches.",
-            |seen| hits_after_change(seen).map(counted),
-        ),
-        Fact::detail(
-            "stays-warm",
-            "At least half of the responses after the change, {hits} of {recent}, came from caches.",
-            |seen| hits_after_change(seen).filter(|hits| *hits >= COLD).map(counted),
-        ),
-        Fact::milestone("server-out", "Node {node} gets no more requests.", |seen| {
-            let Some(Volatile::Balancer(before)) = &seen.acted()?.before.volatile else {
-                return None;
-            };
-            let mut out = desk(seen)?.out.iter().copied();
-            out.find(|node| !before.out.contains(node)).map(Bindings::node)
-        }),
-    ];
+    const FACTS: &'static [Fact<Self>] = spec::FACTS;
 
     fn layout(nodes: u16, _: &Params) -> Layout {
         Layout::columns([0..1, 1..nodes])
@@ -129,24 +55,10 @@ impl Observe for Balancing {
         vec![Items::new(&QUEUED, [key], |key| Item::new(key, tone))]
     }
     fn observe(past: &mut Past, seen: &Transition<'_, Self>) {
-        let Some(desk) = desk(seen) else { return };
-        past.beyond_share = past.beyond_share.or_else(|| beyond_share(seen, desk));
-        if matches!(seen.step().choice, Choice::Param { .. }) {
-            past.relieved = false;
-        }
-        let most = servers(seen).map(|node| desk.held(node)).max().unwrap_or(0);
-        if most >= OVERLOADED {
-            (past.strained, past.relieved) = (true, false);
-        } else if most <= RELIEVED && past.strained && !has_long_queue(seen) {
-            (past.strained, past.relieved) = (false, true);
-        }
-        past.warm |= hits(seen).is_some_and(|hits| hits >= WARM);
+        spec::observe(past, seen);
     }
-    fn shortfall(cluster: &Cluster<'_, Self>, _: &Past) -> Option<String> {
-        let desk = desk(cluster)?;
-        let asked = desk.members(cluster.nodes()).filter(|server| desk.held(*server) > 0);
-        absent(cluster.world(), BALANCER, asked)
-            .map(|_| "Requests go to an unreachable server".to_owned())
+    fn shortfall(cluster: &Cluster<'_, Self>, ghost: &Past) -> Option<String> {
+        spec::shortfall(cluster, ghost)
     }
     fn is_vital(_: &Cluster<'_, Self>, node: NodeId) -> bool {
         node == BALANCER
@@ -204,46 +116,6 @@ impl Observe for Balancing {
             Exhibit::Series(given(cluster, desk)),
         ]
     }
-}
-
-/// The request that this step sent, if its server already had (1 + ε) times the
-/// average.
-fn beyond_share(seen: &Transition<'_, Balancing>, desk: &Desk) -> Option<(NodeId, usize, u32)> {
-    let (id, Message::Request(number, _)) = seen.sent().next()? else { return None };
-    let had = desk.held(id.to).checked_sub(1)?;
-    let percent = 100 + seen.params().count(params::EPSILON) as usize;
-    let is_full = 100 * had * desk.members(seen.nodes()).count() >= percent * desk.open.len();
-    is_full.then_some((id.to, had, *number))
-}
-
-fn servers(cluster: &Cluster<'_, Balancing>) -> impl Iterator<Item = NodeId> {
-    cluster.ids().filter(|node| *node != BALANCER)
-}
-
-/// The balancer may know nothing of it: it forgets requests in a crash, and when it gives them up.
-fn has_long_queue(cluster: &Cluster<'_, Balancing>) -> bool {
-    cluster.up().any(
-        |(.., memory)| matches!(memory, Volatile::Server(server) if server.queue.len() > RELIEVED),
-    )
-}
-
-/// Hits among the recent answers, once there are enough.
-fn hits(cluster: &Cluster<'_, Balancing>) -> Option<u32> {
-    let (bits, answers) = desk(cluster)?.recent;
-    (answers >= RECENT).then(|| bits.count_ones())
-}
-
-/// The same in the step that sends the last of as many requests since the settings or members
-/// changed.
-fn hits_after_change(seen: &Observation<'_, Balancing>) -> Option<u32> {
-    let given: u32 = desk(seen)?.given.iter().map(|(given, _)| given).sum();
-    let is_now =
-        seen.ghost().warm && given == RECENT && seen.sent().any(|(id, _)| id.from == BALANCER);
-    hits(seen).filter(|_| is_now)
-}
-
-fn counted(hits: u32) -> Bindings {
-    Bindings::default().with("hits", hits).with("recent", RECENT)
 }
 
 fn queues(cluster: &Cluster<'_, Balancing>, desk: &Desk) -> Ledger {

@@ -1,10 +1,10 @@
 //! What an observer keeps of the store: what clients were told, which keys moved, and which nodes
 //! failed.
 
-use super::message::{Ask, Command, Message};
-use super::state::{Disk, Membership, Stable, View};
-use super::storage::NO_SUCH_KEY;
-use super::{MEMBERSHIP, Store};
+use crate::consistent_hashing::sharding::message::{Ask, Command, Message};
+use crate::consistent_hashing::sharding::rules::storage::NO_SUCH_KEY;
+use crate::consistent_hashing::sharding::state::{Disk, Membership, Stable, View};
+use crate::consistent_hashing::sharding::{MEMBERSHIP, Store};
 use engine::sim::sorted::{SortedMap, SortedSet};
 use engine::sim::{Choice, Cluster, CommandId, Commands, NodeId, Outcome, Transition};
 
@@ -32,7 +32,7 @@ pub struct Ghost {
     /// The first read of a value that had been replaced: who answered, the key, and the value.
     pub stale: Option<(NodeId, u16, i64)>,
     /// Members that were wiped or declared dead, and whose keys have not been copied again.
-    pub(super) failed: SortedSet<NodeId>,
+    pub failed: SortedSet<NodeId>,
     /// How many copies every key had before those failures.
     copies: usize,
 }
