@@ -3,8 +3,9 @@
 
 pub mod replicas;
 
-use super::{Entry, Topic, Workload};
+use crate::{Entry, Topic, Workload};
 use engine::sim::{Conditions, Erased, ExhibitKind, Latency};
+use replicas::export;
 
 static REPLICAS: Erased<replicas::Replicas> = Erased::new();
 
@@ -19,7 +20,7 @@ pub const TOPIC: Topic = Topic {
                  Almeida, Shoker & Baquero, Delta State Replicated Data Types, 2018; Weidner & Kleppmann, The Art of the Fugue, 2023",
         summary: "Each replica takes every update immediately and asks nobody. What it tells the others later makes them all the same.",
         algorithm: &REPLICAS,
-        workload: Some(Workload::Clients(&replicas::export::CLIENTS)),
+        workload: Some(Workload::Clients(&export::CLIENTS)),
         nodes: (2, 3, replicas::REPLICAS_MAX),
         network: Conditions::faultless(Latency::Uniform(20_000, 60_000)),
     }],

@@ -13,38 +13,33 @@
 //! that are not in use send nothing.
 //!
 //! - `counter`, `set`, `orswot`, `register`, `text`: data types; `data`: all of them, and updates.
-//! - `replica`, `seen`: a replica and what it has seen; `spread`: the three ways; `message`,
+//! - `replica`, `seen`: a replica and what it has seen; `rules`: the three ways; `message`,
 //!   `params`.
-//! - `past`, `laws`, `invariants`, `promises`: what must hold; `facts`, `show`: what the page shows.
+//! - `laws`, `spec`: what must hold; `show`: what the page shows.
 
 pub mod counter;
 pub mod data;
 pub(super) mod export;
-mod facts;
-mod free_play;
-mod invariants;
 pub mod laws;
 mod message;
 pub mod orswot;
 pub mod params;
-mod past;
-mod promises;
 pub mod register;
 mod replica;
-mod scene;
+mod rules;
 pub mod seen;
 pub mod set;
 mod show;
-mod spread;
+mod spec;
 pub mod text;
 
 use data::Update;
 use engine::sim::{CommandId, Context, Env, Node, NodeId, Outcome, ParamSpec, Protocol, Timers};
 use message::Message;
 use params::{ROUND, Rules, WAYS, Way};
-use past::Past;
 use replica::Replica;
-use spread::Session;
+use rules::Session;
+use spec::past::Past;
 
 /// The largest number of replicas.
 pub const REPLICAS_MAX: u16 = 4;
@@ -129,7 +124,7 @@ impl Protocol for Replicas {
         else {
             return;
         };
-        if spread::receive(replica, session, from, message, cx) {
+        if rules::receive(replica, session, from, message, cx) {
             arm(node.volatile, cx);
         }
     }
@@ -140,7 +135,7 @@ impl Protocol for Replicas {
             if let (Some(replica), Some(session)) =
                 (node.stable.get(way.index()), node.volatile.sessions.get_mut(way.index()))
             {
-                is_open |= spread::round(*way, replica, session, cx);
+                is_open |= rules::round(*way, replica, session, cx);
             }
         }
         if is_open {
@@ -174,7 +169,7 @@ impl Protocol for Replicas {
             WAYS.iter().zip(node.stable.iter_mut()).zip(&mut node.volatile.sessions)
         {
             let effect = replica.update(*way, update, me, now_ms, &rules);
-            spread::announce(*way, replica, session, &effect, cx);
+            rules::announce(*way, replica, session, &effect, cx);
         }
         arm(node.volatile, cx);
         cx.reply(id, Outcome::Done(i64::from(node.stable[0].seen.count(me.0))));

@@ -1,15 +1,15 @@
 //! What a fault does to replicas: which of them lacks what, and how they come to agree again.
 
-use super::data::Update;
-use super::message::{Message, quoted};
-use super::params::{ROUND, Way};
-use super::past::{Made, Past};
-use super::seen::Stamp;
-use super::show::shown;
-use super::{Replicas, TEXT_LETTERS_MAX};
+use super::shown;
 use crate::common::absence::{absent, lost_anyway};
 use crate::common::reach::running;
 use crate::common::text::several;
+use crate::crdts::replicas::data::Update;
+use crate::crdts::replicas::message::{Message, quoted};
+use crate::crdts::replicas::params::{ROUND, Way};
+use crate::crdts::replicas::seen::Stamp;
+use crate::crdts::replicas::spec::past::{Made, Past};
+use crate::crdts::replicas::{Replicas, TEXT_LETTERS_MAX};
 use engine::sim::free_play::{Aftermath, Ask, Fault, Work};
 use engine::sim::{Cluster, MessageId, NodeId, list};
 

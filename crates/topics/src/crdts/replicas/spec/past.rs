@@ -1,13 +1,13 @@
 //! Which updates were made, and which of them had seen which others: what the replicas' states are
 //! checked against. No replica knows it.
 
-use super::data::{Data, Update};
-use super::message::Message;
-use super::params::WAYS;
-use super::replica::Replica;
-use super::seen::{Seen, Stamp};
-use super::text::{Dot, Place, Side};
-use super::{REPLICAS_MAX, Replicas};
+use crate::crdts::replicas::data::{Data, Update};
+use crate::crdts::replicas::message::Message;
+use crate::crdts::replicas::params::WAYS;
+use crate::crdts::replicas::replica::Replica;
+use crate::crdts::replicas::seen::{Seen, Stamp};
+use crate::crdts::replicas::text::{Dot, Place, Side};
+use crate::crdts::replicas::{REPLICAS_MAX, Replicas};
 use engine::sim::{Choice, Commands as _, NodeId, Outcome, Transition};
 
 /// Only the last words are watched for mixing.

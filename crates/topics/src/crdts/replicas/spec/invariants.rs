@@ -1,14 +1,14 @@
 //! What must hold whatever arrives in whatever order: strong eventual consistency, and that each
 //! type means what its updates say.
 
-use super::Replicas;
-use super::data::{Data, Update};
-use super::laws::{LAWS, try_all};
-use super::message::update_words;
-use super::params::{Rules, WAYS, Way};
 use super::past::{Past, Story, Word};
-use super::replica::Replica;
-use super::text::{Dot, Text};
+use crate::crdts::replicas::Replicas;
+use crate::crdts::replicas::data::{Data, Update};
+use crate::crdts::replicas::laws::{LAWS, try_all};
+use crate::crdts::replicas::message::update_words;
+use crate::crdts::replicas::params::{Rules, WAYS, Way};
+use crate::crdts::replicas::replica::Replica;
+use crate::crdts::replicas::text::{Dot, Text};
 use engine::sim::sorted::SortedMap;
 use engine::sim::{Broken, Cluster, Invariant, NodeId, list};
 use std::cell::RefCell;

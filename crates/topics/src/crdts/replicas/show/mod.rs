@@ -1,12 +1,16 @@
 //! What replicas show: node views, documents, values side by side, laws.
 
+mod free_play;
+mod scene;
+
 use super::data::{Effect, Update};
 use super::laws::{LAWS, try_all};
 use super::message::Message;
 use super::params::{Rules, Way};
-use super::past::Past;
 use super::replica::Replica;
-use super::{Replicas, Timer, Volatile, facts, free_play, invariants, promises};
+use super::spec::past::Past;
+use super::spec::{self, facts, invariants};
+use super::{Replicas, Timer, Volatile};
 use crate::common::text::vector;
 use engine::sim::free_play::FreePlay;
 use engine::sim::scene::{Scene, Seats, Staging};
@@ -32,8 +36,8 @@ impl Observe for Replicas {
     const FACTS: &'static [Fact<Self>] = facts::FACTS;
     const FREE_PLAY: Option<FreePlay<Self>> =
         Some(FreePlay::new(free_play::consequence, free_play::next_work));
-    const ASSUMPTIONS: &'static [Assumption] = promises::ASSUMPTIONS;
-    const LIVENESS: &'static [Liveness] = promises::LIVENESS;
+    const ASSUMPTIONS: &'static [Assumption] = spec::ASSUMPTIONS;
+    const LIVENESS: &'static [Liveness] = spec::LIVENESS;
 
     fn observe(past: &mut Past, seen: &Transition<'_, Self>) {
         past.observe(seen);
@@ -106,7 +110,7 @@ impl Observe for Replicas {
         Staging::default().seats(seats).grows(true).has_knobs(true)
     }
     fn scene(cluster: &Cluster<'_, Self>, ghost: &Self::Ghost, trace: &Trace, _: u64) -> Scene {
-        super::scene::scene(cluster, ghost, trace)
+        scene::scene(cluster, ghost, trace)
     }
     fn exhibits(cluster: &Cluster<'_, Self>, past: &Past, _: &Trace) -> Vec<Exhibit> {
         vec![

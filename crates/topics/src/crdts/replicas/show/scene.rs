@@ -1,17 +1,17 @@
 //! A counter as a slot for each replica, a set as its tags, and a text as a field to type into.
 
-use super::Replicas;
-use super::counter::PnCounter;
-use super::data::{Effect, Update};
-use super::invariants::wrong_element;
-use super::message::Message;
-use super::params::Way;
-use super::past::{Past, Story};
-use super::replica::Replica;
-use super::show::{documents, shown};
+use super::{documents, shown};
 use crate::common::scene::{
     arrived, asking, dress_messages, dress_nodes, hue, latest, places, single,
 };
+use crate::crdts::replicas::Replicas;
+use crate::crdts::replicas::counter::PnCounter;
+use crate::crdts::replicas::data::{Effect, Update};
+use crate::crdts::replicas::message::Message;
+use crate::crdts::replicas::params::Way;
+use crate::crdts::replicas::replica::Replica;
+use crate::crdts::replicas::spec::invariants::wrong_element;
+use crate::crdts::replicas::spec::past::{Past, Story};
 use engine::sim::scene::{Fill, Knob, Look, Piece, Scene, Seat, Slots};
 use engine::sim::{Choice, Cluster, Names, NodeId, Tone, Trace, list};
 

@@ -1,14 +1,14 @@
 //! What may become true in a run, for captions and goals. All of it is about the replicas that are
 //! shown.
 
-use super::Replicas;
-use super::data::Update;
 use super::invariants::{counts_wrongly, met, mixed, replicas, wrong_element};
-use super::message::{Message, Operation, update_words};
-use super::params::{CAUSAL, Way};
 use super::past::{Made, Story, Word};
-use super::replica::Replica;
 use crate::common::text::several;
+use crate::crdts::replicas::Replicas;
+use crate::crdts::replicas::data::Update;
+use crate::crdts::replicas::message::{Message, Operation, update_words};
+use crate::crdts::replicas::params::{CAUSAL, Way};
+use crate::crdts::replicas::replica::Replica;
 use engine::sim::{Bindings, Choice, Commands as _, Fact, NodeId, Observation};
 
 type Seen<'a> = Observation<'a, Replicas>;

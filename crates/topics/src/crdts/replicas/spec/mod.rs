@@ -1,10 +1,14 @@
 //! What replicas take for granted, and by when every update has reached all of them.
 
+pub mod facts;
+pub mod invariants;
+pub mod past;
+
 use super::Replicas;
-use super::invariants::replicas;
 use super::params::{ROUND, SPREAD, Way};
 use crate::common::sources::FIXED_SETTING;
 use engine::sim::{Assumption, Liveness};
+use invariants::replicas;
 
 const DELIVERY: &str = "eventual-delivery";
 
