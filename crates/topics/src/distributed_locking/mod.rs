@@ -1,19 +1,17 @@
 //! Lesson 9, distributed locking: a lock service with leases, Redlock, and a lock table on Raft.
 
 mod export;
-mod free_play;
 mod job;
 mod lease;
-mod promises;
 mod protocol;
 mod redlock;
 mod replicated;
-mod scene;
 mod show;
+mod spec;
 mod storage;
 mod token_params;
 
-use super::{Entry, Topic, Workload, joined};
+use crate::{Entry, Topic, Workload};
 use engine::sim::{Conditions, Erased, ExhibitKind, Latency};
 use protocol::Locked;
 

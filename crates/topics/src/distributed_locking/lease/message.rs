@@ -1,7 +1,7 @@
 //! What clients and the lock service say to each other, in types and in words.
 
-use crate::distributed_locking::joined;
 use crate::distributed_locking::storage::{Request, StoreMessage, Token};
+use crate::joined;
 use engine::sim::{MessageKind, Messages, Tone};
 
 /// `request` is the client's count of turns. `sent_us` is its clock when it asked. Both come back

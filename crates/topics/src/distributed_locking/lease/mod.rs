@@ -13,20 +13,18 @@
 //!   client ── Release ──▶ service
 //! ```
 
-mod free_play;
 pub mod message;
-mod scene;
-mod service;
+mod params;
+mod rules;
 mod show;
+mod spec;
 
 use super::job::{self, JobTimer, Phase, TTL};
 use super::protocol::{self, Lock};
-use super::{storage, token_params};
-use engine::sim::tuning::SIZE;
-use engine::sim::{NodeId, ParamSpec, TimerInfo, Timers, Tuning, params};
+use super::storage::Request;
+use engine::sim::{NodeId, ParamSpec, TimerInfo, Timers};
 use message::Message;
-use service::{Lending, Service};
-use storage::Request;
+use rules::{Lending, Service};
 
 type Cx<'a> = protocol::Cx<'a, Lease>;
 type Client<'a> = job::Client<'a, Lease>;
@@ -36,31 +34,6 @@ pub struct Lease;
 
 /// The lock service.
 const SERVICE: NodeId = NodeId(0);
-
-params! {
-    ..token_params::PARAMS;
-
-    /// For this long after a lease ran out nobody gets the lock. A lock that was released is free
-    /// immediately.
-    LOCK_DELAY = lock_delay_ms("Lock-delay"): 0..=10_000 ms, step 50;
-
-    /// A release says which turn it is for, and the service checks. Without this rule a late client
-    /// releases its successor's lock.
-    OWNER_CHECK = owner_check("Only the holder can release"): rule protects "lease-honoured";
-
-    /// The service takes back a lock that was not renewed for its time to live. Without this rule a
-    /// holder that crashes, or whose release is lost, keeps it forever.
-    EXPIRY = expiry("Leases run out"): rule against "locked-forever";
-
-    /// After a crash the service still knows who has the lock, and which token was the last.
-    /// Without this rule it lends the lock again, with a token that it has used before.
-    PERSISTED = persisted("The lock table is on disk"): rule protects "lease-honoured";
-}
-
-const TUNING: Tuning = Tuning::new(&[SIZE, "ttl_ms", "work_min_ms", "work_max_ms"])
-    .counting("client", "clients", 2)
-    .with_live(&["work_min_ms", "work_max_ms", "repeat", "renew"])
-    .with_fit(job::fit);
 
 /// What nodes wait for.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -109,7 +82,7 @@ impl Lock for Lease {
     type Timer = Timer;
     type Ghost = Lending;
 
-    const PARAMS: &'static [ParamSpec] = PARAMS;
+    const PARAMS: &'static [ParamSpec] = params::PARAMS;
     const TOKENS: bool = true;
     const MONOTONIC: bool = true;
 

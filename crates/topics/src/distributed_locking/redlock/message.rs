@@ -1,7 +1,7 @@
 //! What clients and masters say to each other, in types and in words.
 
-use crate::distributed_locking::joined;
 use crate::distributed_locking::storage::{Request, StoreMessage};
+use crate::joined;
 use engine::sim::{MessageKind, Messages, Tone};
 
 /// `request` is the client's count of attempts. With the sender it is the value of the key.

@@ -14,22 +14,23 @@
 //!   5. if not held: unlock ──▶ all masters, even those that said no
 //! ```
 
-mod client;
-mod deadlines;
-mod free_play;
-mod master;
 mod message;
-mod promises;
-mod scene;
+mod params;
+mod rules {
+    pub mod client;
+    pub mod master;
+}
 mod show;
+mod spec;
 
 use super::job::{self, JobTimer};
 use super::protocol::{self, Lock};
-use client::Asking;
-use engine::sim::tuning::SIZE;
-use engine::sim::{NodeId, ParamSpec, TimerInfo, Timers, Tuning, params};
-use master::{Key, Master};
+use engine::sim::{NodeId, ParamSpec, TimerInfo, Timers};
 use message::Message;
+use params::PERSISTED;
+use rules::client::Asking;
+use rules::master::{Key, Master};
+use spec::deadlines;
 
 type Cx<'a> = protocol::Cx<'a, Redlock>;
 type Client<'a> = job::Client<'a, Redlock>;
@@ -44,48 +45,6 @@ const CLIENTS: u16 = 2;
 fn masters(nodes: u16) -> u16 {
     nodes.saturating_sub(CLIENTS + 1)
 }
-
-params! {
-    ..job::PARAMS;
-
-    /// A master that has not answered for this long counts as down. Keep it small compared to the
-    /// time to live.
-    ANSWERS = answers_ms("Master timeout"): 50..=3_000 ms, step 10, default 200;
-
-    /// How much of the time to live a client gives up because clocks may not run equally fast. The
-    /// specification's code uses 1%, plus 2 ms.
-    DRIFT_PERCENT = drift_percent("Allowance for drift"): 0..=20 "%", default 1;
-
-    /// A master still has its key after a crash, as with appendfsync always.
-    PERSISTED = persisted("Masters write to disk first"): toggle;
-
-    /// More than half of the masters must have set the key. Without this rule one master is enough.
-    MAJORITY = majority("A majority of the masters"): rule protects "no-lost-update";
-
-    /// A key's time to live starts when a master sets the key. Without this rule a client counts
-    /// from when it has all answers, so it thinks it has the lock for too long.
-    SUBTRACT_ELAPSED = subtract_elapsed("Subtract what the locking took"):
-        rule protects "no-lost-update";
-
-    /// Without this rule a client trusts that no master's clock runs faster than its own.
-    SUBTRACT_DRIFT = subtract_drift("Subtract the allowance for drift"):
-        rule protects "no-lost-update";
-
-    /// A master compares before it deletes the key. Without this rule a late client deletes someone
-    /// else's key.
-    OWNER_CHECK = owner_check("Only the key's own value unlocks it"):
-        rule protects "no-lost-update";
-
-    /// A master that lost its key in a crash answers nobody for a time to live. Without this rule
-    /// it can be part of two majorities.
-    DELAYED_RESTART = delayed_restart("Stay silent after a crash"): rule protects "no-lost-update";
-}
-
-const TUNING: Tuning =
-    Tuning::new(&[SIZE, "ttl_ms", "work_min_ms", "work_max_ms", "drift_percent"])
-        .counting("master", "masters", CLIENTS + 1)
-        .with_live(&["work_min_ms", "work_max_ms", "repeat"])
-        .with_fit(job::fit);
 
 /// What nodes wait for.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -138,7 +97,7 @@ impl Lock for Redlock {
     type Timer = Timer;
     type Ghost = deadlines::Deadlines;
 
-    const PARAMS: &'static [ParamSpec] = PARAMS;
+    const PARAMS: &'static [ParamSpec] = params::PARAMS;
     const TOKENS: bool = false;
     const MONOTONIC: bool = false;
 

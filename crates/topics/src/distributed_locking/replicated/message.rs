@@ -1,9 +1,9 @@
 //! What clients and servers say to each other, in types and in words.
 
 use super::RaftMessage;
-use crate::distributed_locking::joined;
 use crate::distributed_locking::lease::message::{ACQUIRE, BUSY, RELEASE, RENEW};
 use crate::distributed_locking::storage::{Request, StoreMessage, Token};
+use crate::joined;
 use engine::sim::{MessageKind, Messages, NodeId, Tone};
 
 /// `request` is the client's count of attempts, and `sent_us` its clock when it asked. Both come

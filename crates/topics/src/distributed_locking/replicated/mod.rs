@@ -7,23 +7,24 @@
 //! rule for rule, with its params at their defaults. Here are only the table, the holder's time, and
 //! how a client finds the leader.
 
-mod client;
-mod free_play;
 mod message;
-mod scene;
-mod server;
+mod rules {
+    pub mod client;
+    pub mod server;
+}
 mod show;
+mod spec;
 mod table;
 
 use super::job::{self, JobTimer};
 use super::protocol::{self, Lock};
 use super::token_params;
 use crate::leader_election::raft::Raft;
-use client::Asking;
 use engine::sim::tuning::SIZE;
 use engine::sim::{NodeId, ParamSpec, Protocol, TimerInfo, Timers, Tuning};
 use message::Message;
-use server::Server;
+use rules::client::Asking;
+use rules::server::{self, Server};
 
 type RaftStable = <Raft as Protocol>::Stable;
 type RaftVolatile = <Raft as Protocol>::Volatile;

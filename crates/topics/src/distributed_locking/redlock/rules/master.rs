@@ -1,9 +1,10 @@
 //! A Redis master as Redlock uses it: one key that may be set if it is not, and runs out by the
 //! master's own clock.
 
-use super::message::Message;
-use super::{Cx, DELAYED_RESTART, OWNER_CHECK, Timer};
 use crate::distributed_locking::job::TTL;
+use crate::distributed_locking::redlock::message::Message;
+use crate::distributed_locking::redlock::params::{DELAYED_RESTART, OWNER_CHECK};
+use crate::distributed_locking::redlock::{Cx, Timer};
 use crate::distributed_locking::storage::Request;
 use engine::sim::NodeId;
 

@@ -1,11 +1,10 @@
 //! The lease as the service sees it.
 
-use super::message::Message;
-use super::{Lease, SERVICE, Timer};
 use crate::common::scene::{latest, put_filled, put_some, recent, sent, time_left};
+use crate::distributed_locking::lease::message::Message;
+use crate::distributed_locking::lease::{Lease, SERVICE, Timer};
 use crate::distributed_locking::protocol::{self, Locked};
-use crate::distributed_locking::scene;
-use crate::distributed_locking::show::held;
+use crate::distributed_locking::show::{held, scene};
 use crate::distributed_locking::storage::Token;
 use engine::sim::scene::{Piece, Scene};
 use engine::sim::{Choice, Cluster, Timers, Tone, Trace};

@@ -1,24 +1,37 @@
-//! What Redlock assumes, and the progress that it promises.
+//! What Redlock promises: invariants, liveness, assumptions, and facts.
 
-use super::master::Master;
+pub mod deadlines;
+
+use super::Redlock;
 use super::message::Message;
-use super::{ANSWERS, DRIFT_PERCENT, MAJORITY, PERSISTED, Redlock};
+use super::params::{ANSWERS, DRIFT_PERCENT, MAJORITY, PERSISTED};
+use super::rules::master::{Key, Master};
 use crate::common::quorum::majority;
 use crate::common::reach::running;
 use crate::common::sources::{FIXED_SETTING, PLAYGROUND_LIMIT};
 use crate::common::timing::{PROMPT, is_prompt};
 use crate::distributed_locking::job::{RETRY, TTL, VALIDITY_CHECK};
-use crate::distributed_locking::promises::{
-    BEGUN, WORK_BEGINS, WRITTEN, fixed_times, why_abandoned, why_behind, why_deserted, work_begins,
+use crate::distributed_locking::protocol::{Disk, Ghost, Lock as _, Locked, storage_at};
+use crate::distributed_locking::spec::{
+    self, BEGUN, WORK_BEGINS, WRITTEN, facts, fixed_times, why_abandoned, why_behind, why_deserted,
+    work_begins,
 };
-use crate::distributed_locking::protocol::{Lock as _, Locked, storage_at};
+use crate::joined;
+use deadlines::Deadlines;
 use engine::sim::promise::Tries;
-use engine::sim::{Assumption, Liveness, NodeId, Step, World};
+use engine::sim::{
+    Assumption, Bindings, Choice, Fact, Invariant, Liveness, NodeId, Observation, Step, Transition,
+    World,
+};
 
 const TIMING: &str = "Distributed Locks with Redis, Is the Algorithm Asynchronous?";
 const STEPS: &str =
     "Distributed Locks with Redis, The Redlock Algorithm; the exact bound is this playground's";
 const SAFETY: &[&str] = &["no-lost-update"];
+
+type Seen<'a> = Observation<'a, Locked<Redlock>>;
+
+pub const INVARIANTS: &[Invariant<Locked<Redlock>>] = &[spec::no_lost_update()];
 
 pub const ASSUMPTIONS: &[Assumption] = &[
     Assumption::custom(
@@ -111,4 +124,52 @@ fn why_in_vain(world: &World, tries: Tries) -> Option<&'static str> {
 /// work ends when its write arrives.
 fn write_is_in_time(world: &World, _: &Step<'_>) -> bool {
     world.ghost::<Locked<Redlock>>().is_none_or(|ghost| !ghost.lock.was_missed)
+}
+
+pub const FACTS: [Fact<Locked<Redlock>>; 12] = joined(&[
+    &facts::facts(),
+    &[
+        Fact::detail(
+            "majority-missed",
+            "Node {node} has too few masters, and unlocks them all.",
+            |seen| {
+                let acted = seen.acted()?;
+                let (_, before) = acted.before.volatile.as_ref()?.client()?;
+                let (job, now) = acted.after.volatile.as_ref()?.client()?;
+                let has_counted = before.counting && !now.counting;
+                (has_counted && !job.has_lock()).then(|| Bindings::node(acted.node))
+            },
+        ),
+        Fact::milestone(
+            "key-forgotten",
+            "Master {node} crashes and loses node {other}'s key.",
+            key_forgotten,
+        ),
+        Fact::milestone(
+            "key-jumped",
+            "The clock of master {node} jumps: by that clock the key of node {other} has run out.",
+            |seen| {
+                let Choice::ClockJump { node, .. } = seen.step().choice else { return None };
+                let key = seen.memory(*node)?.keeper()?.key?;
+                (key.expires_us <= seen.world().clock_us(*node)).then(|| about(*node, key))
+            },
+        ),
+    ],
+]);
+
+fn about(master: NodeId, key: Key) -> Bindings {
+    Bindings::nodes([master, key.client]).with("node", master).with("other", key.client)
+}
+
+/// A crash takes the key, unless it is on disk.
+fn key_forgotten(seen: &Seen<'_>) -> Option<Bindings> {
+    let (master, before) = (seen.crashed()?, seen.acted()?.before);
+    let key = before.volatile.as_ref()?.keeper()?.key?;
+    let is_on_disk = matches!(before.stable, Disk::Keeper(Some(_)));
+    (!is_on_disk).then(|| about(master, key))
+}
+
+pub fn observe(ghost: &mut Ghost<Deadlines>, seen: &Transition<'_, Locked<Redlock>>) {
+    spec::observe(ghost, seen);
+    ghost.lock.observe(seen);
 }

@@ -1,7 +1,9 @@
 //! The lock service, and what an observer keeps of it.
 
 use super::message::Message;
-use super::{Cx, EXPIRY, LOCK_DELAY, Lease, OWNER_CHECK, PERSISTED, SERVICE, TTL, Timer};
+use super::params::{EXPIRY, LOCK_DELAY, OWNER_CHECK, PERSISTED};
+use super::{Cx, Lease, SERVICE, Timer};
+use crate::distributed_locking::job::TTL;
 use crate::distributed_locking::protocol::{self, Locked};
 use crate::distributed_locking::storage::{Request, Token};
 use engine::sim::{Broken, Choice, NodeId, Timers as _, Transition};

@@ -1,15 +1,21 @@
-//! What all locks of the lesson assume, and the progress that they promise. Knows no lock.
+//! What all locks of the lesson promise: invariants, liveness, and assumptions.
+
+pub mod facts;
 
 use super::job::{Phase, REPEAT, TTL, WORK_MAX};
-use super::protocol::{Disk, Lock, Locked, Message, storage_at};
-use super::storage::Request;
+use super::protocol::{Disk, Ghost, Lock, Locked, Message, storage_at};
+use super::storage::{Request, Storage};
 use super::token_params::RENEW;
 use crate::common::absence::present;
 use crate::common::quorum::majority;
 use crate::common::reach::{can_ask, running};
 use crate::common::timing::TRIES_IN_VAIN;
 use engine::sim::promise::{Setting, Tries};
-use engine::sim::{Assumption, Liveness, NodeId, Outcome, Params, Status, World};
+use engine::sim::{
+    Assumption, Choice, Cluster, Invariant, Liveness, NodeId, Outcome, Params, Status, Transition,
+    World,
+};
+use std::ops::Range;
 
 /// The name of the promise of progress.
 pub const WORK_BEGINS: &[&str] = &["work-begins"];
@@ -19,6 +25,24 @@ pub const BEGUN: &[&str] = &["lock-acquired"];
 pub const WRITTEN: &[&str] = &["write-taken"];
 
 const TOO_LONG: &str = "the work takes longer than the lock lasts";
+
+/// The invariant of every lock.
+pub const fn no_lost_update<L: Lock>() -> Invariant<Locked<L>> {
+    Invariant {
+        name: "no-lost-update",
+        sentence: "The counter keeps every acknowledged write until one that has seen it takes its place. This is what the lock is for.",
+        check: |_, ghost| ghost.history.check_no_lost_update(),
+    }
+}
+
+/// The invariant of locks that hand out tokens.
+pub const fn token_order<L: Lock>() -> Invariant<Locked<L>> {
+    Invariant {
+        name: "token-order",
+        sentence: "Once a holder has written, the storage rejects earlier holders' writes. Fencing tokens ensure this, whatever the clocks do.",
+        check: |_, ghost| ghost.history.check_token_order(),
+    }
+}
 
 /// The time limits with these indices stay as they are.
 pub const fn fixed_times(source: &'static str, params: &'static [u16]) -> Assumption {
@@ -147,4 +171,37 @@ pub fn is_a_client_shut_out<L: Lock>(world: &World) -> bool {
             .is_some_and(|(job, _)| job.phase != Phase::Idle || world.params().on(REPEAT));
         has_work && is_shut_out(node)
     })
+}
+
+/// The clients of the lock.
+pub fn clients<L: Lock>(nodes: u16) -> Range<u16> {
+    L::keepers(nodes) + 1..nodes
+}
+
+pub fn storage<'a, L: Lock>(cluster: &Cluster<'a, Locked<L>>) -> Option<&'a Storage> {
+    cluster.disk(storage_at::<L>(cluster.nodes()))?.storage()
+}
+
+/// Lets the ghost take in what became of the storage's writes.
+pub fn observe<L: Lock>(ghost: &mut Ghost<L::Ghost>, seen: &Transition<'_, Locked<L>>) {
+    if *seen.step().choice == Choice::Wipe(storage_at::<L>(seen.nodes())) {
+        ghost.history.forget_versions();
+    }
+    if let Some((id, Message::Store(asked))) = seen.delivered()
+        && let Some((_, Message::Store(answer))) = seen.sent().next()
+    {
+        ghost.history.overhear(id.from, asked, answer);
+    }
+    if let Some(storage) = storage(seen) {
+        ghost.history.compare(storage.value);
+    }
+
+    if let Choice::Partition(_) | Choice::Cut { .. } = seen.step().choice {
+        let world = seen.world();
+        let is_cut_off = |client: &NodeId| {
+            let mut servers = (0..=storage_at::<L>(seen.nodes()).0).map(NodeId);
+            servers.any(|server| world.is_cut(*client, server) || world.is_cut(server, *client))
+        };
+        ghost.cut_off = clients::<L>(seen.nodes()).map(NodeId).filter(is_cut_off).collect();
+    }
 }

@@ -1,19 +1,19 @@
-//! What all locks of the lesson show: who thinks that they hold the lock, what became of each write,
-//! and the facts about both. Knows no lock.
+//! What all locks of the lesson show: who thinks that they hold the lock, and what became of each write.
+//! Knows no lock.
+
+pub mod free_play;
+pub mod scene;
 
 use super::job::{Job, JobTimer, Phase};
-use super::protocol::{Disk, Ghost, Lock, Locked, Memory, Message, storage_at};
-use super::storage::{Attempt, Request, Storage, StoreMessage, Token};
+use super::protocol::{Disk, Lock, Locked, Memory, storage_at};
+use super::spec::{clients, storage};
+use super::storage::{Attempt, Request, Storage, Token};
 use crate::common::roles;
 use crate::common::text::whole_ms;
 use engine::sim::{
-    Bindings, Cell, Choice, Cluster, Exhibit, Fact, Invariant, Item, ItemKind, Items, Layout,
-    Ledger, LedgerRow, Names, NodeId, NodeView, Observation, Observe, Role, Tone, Trace,
-    Transition, yes_no,
+    Cell, Cluster, Exhibit, Item, ItemKind, Items, Layout, Ledger, LedgerRow, Names, NodeId,
+    NodeView, Role, Tone, Trace, yes_no,
 };
-use std::ops::Range;
-
-type Seen<'a, L> = Observation<'a, Locked<L>>;
 
 /// The role of a keeper whose lock nobody has.
 pub const FREE: Role = Role::member("free", "F", Tone::Follower);
@@ -65,11 +65,6 @@ pub fn role<K, C>(memory: &Memory<K, C>) -> Role {
 pub fn layout<L: Lock>(nodes: u16) -> Layout {
     let keepers = L::keepers(nodes);
     Layout::columns([keepers + 1..nodes, 0..keepers + 1])
-}
-
-/// The clients of the lock.
-pub fn clients<L: Lock>(nodes: u16) -> Range<u16> {
-    L::keepers(nodes) + 1..nodes
 }
 
 /// A node that is no keeper.
@@ -127,34 +122,6 @@ fn client_view<L: Lock>(request: Request, job: &Job) -> NodeView {
     if job.has_lock() { view.countdown(L::Timer::from(JobTimer::Validity)) } else { view }
 }
 
-fn storage<'a, L: Lock>(cluster: &Cluster<'a, Locked<L>>) -> Option<&'a Storage> {
-    cluster.disk(storage_at::<L>(cluster.nodes()))?.storage()
-}
-
-/// Lets the ghost take in what became of the storage's writes.
-pub fn observe<L: Lock>(ghost: &mut Ghost<L::Ghost>, seen: &Transition<'_, Locked<L>>) {
-    if *seen.step().choice == Choice::Wipe(storage_at::<L>(seen.nodes())) {
-        ghost.history.forget_versions();
-    }
-    if let Some((id, Message::Store(asked))) = seen.delivered()
-        && let Some((_, Message::Store(answer))) = seen.sent().next()
-    {
-        ghost.history.overhear(id.from, asked, answer);
-    }
-    if let Some(storage) = storage(seen) {
-        ghost.history.compare(storage.value);
-    }
-
-    if let Choice::Partition(_) | Choice::Cut { .. } = seen.step().choice {
-        let world = seen.world();
-        let is_cut_off = |client: &NodeId| {
-            let mut servers = (0..=storage_at::<L>(seen.nodes()).0).map(NodeId);
-            servers.any(|server| world.is_cut(*client, server) || world.is_cut(server, *client))
-        };
-        ghost.cut_off = clients::<L>(seen.nodes()).map(NodeId).filter(is_cut_off).collect();
-    }
-}
-
 /// Who thought that they held the lock, beside what its keepers knew; and the storage's writes.
 pub fn exhibits<L: Lock>(
     cluster: &Cluster<'_, Locked<L>>,
@@ -203,137 +170,4 @@ fn writes<L: Lock>(storage: &Storage, names: Names) -> Ledger {
     )
     .columns(columns.into_iter().filter(|name| L::TOKENS || *name != "token"))
     .rows(storage.attempts.iter().enumerate().map(row))
-}
-
-/// The acting client's job before and after the step; `None` while it is down.
-fn jobs<'a, L: Lock>(seen: &Seen<'a, L>) -> Option<(NodeId, Option<&'a Job>, Option<&'a Job>)> {
-    let acted = seen.acted()?;
-    let [before, after] = [acted.before, acted.after]
-        .map(|parts| parts.volatile.as_ref().and_then(Memory::client).map(|(job, _)| job));
-    Some((acted.node, before, after))
-}
-
-fn lock_acquired<L: Lock>(seen: &Seen<'_, L>) -> Option<Bindings>
-where
-    Locked<L>: Observe,
-{
-    let about = roles::leader_elected(seen)?;
-    match jobs(seen)?.2?.token {
-        0 => Some(about),
-        token => Some(about.with("token", token)),
-    }
-}
-
-fn about_to_write<L: Lock>(seen: &Seen<'_, L>) -> Option<Bindings> {
-    let (node, before, after) = jobs(seen)?;
-    (after?.phase == Phase::Sending && before?.phase != Phase::Sending)
-        .then(|| Bindings::node(node))
-}
-
-fn gave_up<L: Lock>(seen: &Seen<'_, L>) -> Option<Bindings> {
-    let (node, before, after) = jobs(seen)?;
-    let had_not_written = matches!(before?.phase, Phase::Reading | Phase::Working);
-    (had_not_written && after?.phase == Phase::Idle).then(|| Bindings::node(node))
-}
-
-fn holder_paused<L: Lock>(seen: &Seen<'_, L>) -> Option<Bindings> {
-    let (node, before, _) = jobs(seen)?;
-    (matches!(seen.step().choice, Choice::Pause(_)) && before?.has_lock())
-        .then(|| Bindings::node(node))
-}
-
-/// The attempt to write that this step brought to the storage.
-fn attempt<'a, L: Lock>(seen: &Seen<'a, L>) -> Option<&'a Attempt> {
-    let (id, Message::Store(StoreMessage::Write { request, .. })) = seen.delivered()? else {
-        return None;
-    };
-    let (before, now) = (seen.acted()?.before.stable.storage()?, storage(seen)?);
-    let is_new = before.attempts != now.attempts;
-    now.attempts.last().filter(|last| is_new && (last.client, last.request) == (id.from, *request))
-}
-
-fn about_write(attempt: &Attempt) -> Bindings {
-    Bindings::node(attempt.client).with("token", attempt.token).with("value", attempt.value)
-}
-
-fn lost_update<L: Lock>(seen: &Seen<'_, L>) -> Option<Bindings> {
-    let collision = seen.ghost().history.lost_update?;
-    let about = Bindings::nodes([collision.late, collision.other]).with("node", collision.late);
-    Some(about.with("other", collision.other).with("token", collision.late_token))
-}
-
-/// The facts of every lock.
-pub const fn facts<L: Lock>() -> [Fact<Locked<L>>; 9]
-where
-    Locked<L>: Observe,
-{
-    let acquired = if L::TOKENS {
-        "Node {node} has the lock, with token {token}."
-    } else {
-        "Node {node} has the lock."
-    };
-    [
-        Fact::milestone("lock-acquired", acquired, lock_acquired),
-        Fact::holds_for(
-            2,
-            "two-holders",
-            "Node {node} and node {other} both think they have the lock.",
-            roles::leads::<Locked<L>>,
-        ),
-        Fact::detail(
-            "one-holder-again",
-            "Only node {node} still thinks it has the lock.",
-            roles::one_leader_again,
-        ),
-        Fact::detail("about-to-write", "Node {node} is about to write.", about_to_write),
-        Fact::milestone("gave-up", "Node {node} gives up without writing.", gave_up),
-        Fact::milestone(
-            "holder-crashed",
-            "Node {node}, which has the lock, crashes.",
-            roles::leader_crashed,
-        ),
-        Fact::milestone(
-            "holder-paused",
-            "Node {node}, which has the lock, freezes.",
-            holder_paused,
-        ),
-        Fact::detail("write-taken", "The storage takes {value} from node {node}.", |seen| {
-            attempt(seen).filter(|attempt| attempt.taken).map(about_write)
-        }),
-        Fact::milestone(
-            "lost-update",
-            "Node {node} overwrites what node {other} wrote.",
-            lost_update,
-        ),
-    ]
-}
-
-/// A fact of locks that hand out tokens.
-pub const fn write_refused<L: Lock>() -> Fact<Locked<L>> {
-    Fact::milestone(
-        "write-refused",
-        "The storage refuses token {token} of node {node}: it has seen {fence}.",
-        |seen| {
-            let refused = attempt(seen).filter(|attempt| !attempt.taken)?;
-            Some(about_write(refused).with("fence", storage(seen)?.fence))
-        },
-    )
-}
-
-/// The invariant of every lock.
-pub const fn no_lost_update<L: Lock>() -> Invariant<Locked<L>> {
-    Invariant {
-        name: "no-lost-update",
-        sentence: "The counter keeps every acknowledged write until one that has seen it takes its place. This is what the lock is for.",
-        check: |_, ghost| ghost.history.check_no_lost_update(),
-    }
-}
-
-/// The invariant of locks that hand out tokens.
-pub const fn token_order<L: Lock>() -> Invariant<Locked<L>> {
-    Invariant {
-        name: "token-order",
-        sentence: "Once a holder has written, the storage rejects earlier holders' writes. Fencing tokens ensure this, whatever the clocks do.",
-        check: |_, ghost| ghost.history.check_token_order(),
-    }
 }

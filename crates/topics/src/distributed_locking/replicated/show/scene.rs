@@ -1,10 +1,10 @@
 //! Each server's copy of the token, and which server leads.
 
-use super::{Replicated, server};
 use crate::common::scene::single;
 use crate::distributed_locking::protocol::{Disk, Locked, Memory};
-use crate::distributed_locking::scene;
-use crate::distributed_locking::show::held;
+use crate::distributed_locking::replicated::Replicated;
+use crate::distributed_locking::replicated::rules::server;
+use crate::distributed_locking::show::{held, scene};
 use engine::sim::scene::{Look, Piece, Scene, Seat};
 use engine::sim::{Cluster, Tone, Trace};
 

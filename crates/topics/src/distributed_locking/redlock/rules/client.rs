@@ -1,13 +1,14 @@
 //! A client of Redlock: the five steps of the specification.
 
-use super::message::Message;
-use super::{
-    ANSWERS, Client, Cx, DRIFT_PERCENT, MAJORITY, SUBTRACT_DRIFT, SUBTRACT_ELAPSED, Timer, masters,
-};
 use crate::common::quorum::majority;
 use crate::common::text::several;
 use crate::common::votes;
 use crate::distributed_locking::job::{self, JobTimer, Phase, TTL};
+use crate::distributed_locking::redlock::message::Message;
+use crate::distributed_locking::redlock::params::{
+    ANSWERS, DRIFT_PERCENT, MAJORITY, SUBTRACT_DRIFT, SUBTRACT_ELAPSED,
+};
+use crate::distributed_locking::redlock::{Client, Cx, Timer, masters};
 use engine::sim::NodeId;
 
 /// Redis counts in milliseconds, so an expiry may be off by this much, in microseconds.

@@ -1,7 +1,7 @@
 //! When each client's lock runs out. A crash erases the client's own note of that, but not the lock.
 
-use super::Redlock;
 use crate::distributed_locking::protocol::{Disk, Locked, Message, storage_at};
+use crate::distributed_locking::redlock::Redlock;
 use crate::distributed_locking::storage::{Request, StoreMessage};
 use engine::sim::sorted::SortedMap;
 use engine::sim::{NodeId, Transition};

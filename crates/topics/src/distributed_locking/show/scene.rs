@@ -1,12 +1,13 @@
 //! A lease that drains, as its holder and as its keeper see it, and the writes that meet the storage's fence.
 
-use super::job::{Job, Phase, TTL};
-use super::protocol::{Lock, Locked, Memory, storage_at};
-use super::show::{clients, held};
-use super::storage::{Attempt, Storage};
-use super::token_params::FENCE;
+use super::held;
 use crate::common::scene::{asking, clock_at, dress_messages, pausing, put_some, recent, single};
 use crate::common::text::seconds;
+use crate::distributed_locking::job::{Job, Phase, TTL};
+use crate::distributed_locking::protocol::{Lock, Locked, Memory, storage_at};
+use crate::distributed_locking::spec::clients;
+use crate::distributed_locking::storage::{Attempt, Storage};
+use crate::distributed_locking::token_params::FENCE;
 use engine::sim::scene::{
     Fill, Knob, Level, Look, Piece, Scene, Seat, Seats, Slots, Staging, Symbol,
 };

@@ -1,16 +1,19 @@
 //! What a fault does to the lease and to the work under it.
 
-use super::message::Message::{Acquire, Busy, Gone, Granted, Release, Renew, Renewed};
-use super::service::Holding;
-use super::{EXPIRY, Lease, PERSISTED, SERVICE};
 use crate::common::absence::{lost_anyway, out_of_reach};
-use crate::distributed_locking::free_play::{
+use crate::distributed_locking::job::{Phase, TTL};
+use crate::distributed_locking::lease::message::Message::{
+    Acquire, Busy, Gone, Granted, Release, Renew, Renewed,
+};
+use crate::distributed_locking::lease::params::{EXPIRY, PERSISTED};
+use crate::distributed_locking::lease::rules::Holding;
+use crate::distributed_locking::lease::{Lease, SERVICE};
+use crate::distributed_locking::protocol::Locked;
+use crate::distributed_locking::protocol::Message::{Lock, Store};
+use crate::distributed_locking::show::free_play::{
     client_of, dropped_at_storage, job, nobody_asks, refusal_missed, running_clients, shows_heal,
     storage_back, storage_missed, subject, write_taken,
 };
-use crate::distributed_locking::job::{Phase, TTL};
-use crate::distributed_locking::protocol::Locked;
-use crate::distributed_locking::protocol::Message::{Lock, Store};
 use crate::distributed_locking::storage::StoreMessage::Written;
 use crate::distributed_locking::storage::{Attempt, Request};
 use engine::sim::free_play::{Aftermath, Fault};

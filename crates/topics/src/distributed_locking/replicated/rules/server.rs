@@ -1,9 +1,9 @@
 //! A server of the replicated lock service: Raft, and what the leader does for clients on top of it.
 
-use super::message::Message;
-use super::table::{self, Holding, Operation};
-use super::{Cx, RaftStable, RaftVolatile, SERVERS, Timer};
 use crate::distributed_locking::job::TTL;
+use crate::distributed_locking::replicated::message::Message;
+use crate::distributed_locking::replicated::table::{self, Holding, Operation};
+use crate::distributed_locking::replicated::{Cx, RaftStable, RaftVolatile, SERVERS, Timer};
 use crate::distributed_locking::storage::Request;
 use crate::leader_election::raft::{self, Raft};
 use engine::sim::sorted::SortedMap;

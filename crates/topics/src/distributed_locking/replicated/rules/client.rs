@@ -1,8 +1,8 @@
 //! A client of the replicated lock service: finds the leader, asks, renews, releases.
 
-use super::message::Message;
-use super::{Client, Cx, SERVERS, Timer};
 use crate::distributed_locking::job::{self, Phase, TTL};
+use crate::distributed_locking::replicated::message::Message;
+use crate::distributed_locking::replicated::{Client, Cx, SERVERS, Timer};
 use crate::distributed_locking::storage::Token;
 use engine::sim::NodeId;
 

@@ -1,19 +1,21 @@
 //! What a fault does to the lock on Raft: a new leader that knows the holder, or no majority to ask.
 
-use super::message::Message::{Acquire, Busy, Granted, NotLeader, Raft, Release, Renew};
-use super::server::{self, Server};
-use super::table::{self, Holding};
-use super::{Replicated, SERVERS};
 use crate::common::absence::{absent, lost_anyway, present};
 use crate::common::quorum::majority;
 use crate::common::reach::running;
-use crate::distributed_locking::free_play::{
-    client_of, dropped_at_storage, job, nobody_asks, running_clients, shows_heal, storage_back,
-    storage_missed, subject,
-};
 use crate::distributed_locking::job::TTL;
 use crate::distributed_locking::protocol::Locked;
 use crate::distributed_locking::protocol::Message::{Lock, Store};
+use crate::distributed_locking::replicated::message::Message::{
+    Acquire, Busy, Granted, NotLeader, Raft, Release, Renew,
+};
+use crate::distributed_locking::replicated::rules::server::{self, Server};
+use crate::distributed_locking::replicated::table::{self, Holding};
+use crate::distributed_locking::replicated::{Replicated, SERVERS};
+use crate::distributed_locking::show::free_play::{
+    client_of, dropped_at_storage, job, nobody_asks, running_clients, shows_heal, storage_back,
+    storage_missed, subject,
+};
 use engine::sim::free_play::{Aftermath, Fault};
 use engine::sim::{Messages, NodeId};
 

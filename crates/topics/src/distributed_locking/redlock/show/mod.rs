@@ -1,75 +1,34 @@
-//! What Redlock shows: facts and node views.
+//! What Redlock shows: roles and node views.
 
-use super::client::Asking;
-use super::deadlines::Deadlines;
-use super::free_play::consequence;
-use super::master::{Key, Master};
-use super::{Redlock, Timer, masters, promises};
+mod free_play;
+mod scene;
+
+use super::rules::client::Asking;
+use super::rules::master::{Key, Master};
+use super::spec::deadlines::Deadlines;
+use super::{Redlock, Timer, masters, spec};
 use crate::common::text::whole_ms;
-use crate::distributed_locking::free_play::next_work;
 use crate::distributed_locking::protocol::{Disk, Ghost, Locked, Memory};
-use crate::distributed_locking::{joined, show};
+use crate::distributed_locking::show;
+use crate::distributed_locking::show::free_play::next_work;
+use crate::distributed_locking::spec::clients;
 use engine::sim::free_play::FreePlay;
 use engine::sim::scene::{Scene, Staging};
 use engine::sim::{
-    Actor, Assumption, Bindings, Cast, Choice, Cluster, Exhibit, Fact, Figure, Invariant, Item,
-    ItemKind, Items, Layout, Liveness, Names, NodeId, NodeView, Observation, Observe, Params, Role,
-    Tone, Trace, Transition, Tuning, yes_no,
+    Actor, Assumption, Cast, Cluster, Exhibit, Fact, Figure, Invariant, Item, ItemKind, Items,
+    Layout, Liveness, Names, NodeId, NodeView, Observe, Params, Role, Tone, Trace, Transition,
+    Tuning, yes_no,
 };
+use free_play::consequence;
 use std::ops::Range;
 
-type Seen<'a> = Observation<'a, Locked<Redlock>>;
-
-const FACTS: [Fact<Locked<Redlock>>; 12] = joined(&[
-    &show::facts(),
-    &[
-        Fact::detail(
-            "majority-missed",
-            "Node {node} has too few masters, and unlocks them all.",
-            |seen| {
-                let acted = seen.acted()?;
-                let (_, before) = acted.before.volatile.as_ref()?.client()?;
-                let (job, now) = acted.after.volatile.as_ref()?.client()?;
-                let has_counted = before.counting && !now.counting;
-                (has_counted && !job.has_lock()).then(|| Bindings::node(acted.node))
-            },
-        ),
-        Fact::milestone(
-            "key-forgotten",
-            "Master {node} crashes and loses node {other}'s key.",
-            key_forgotten,
-        ),
-        Fact::milestone(
-            "key-jumped",
-            "The clock of master {node} jumps: by that clock the key of node {other} has run out.",
-            |seen| {
-                let Choice::ClockJump { node, .. } = seen.step().choice else { return None };
-                let key = seen.memory(*node)?.keeper()?.key?;
-                (key.expires_us <= seen.world().clock_us(*node)).then(|| about(*node, key))
-            },
-        ),
-    ],
-]);
-
-fn about(master: NodeId, key: Key) -> Bindings {
-    Bindings::nodes([master, key.client]).with("node", master).with("other", key.client)
-}
-
-/// A crash takes the key, unless it is on disk.
-fn key_forgotten(seen: &Seen<'_>) -> Option<Bindings> {
-    let (master, before) = (seen.crashed()?, seen.acted()?.before);
-    let key = before.volatile.as_ref()?.keeper()?.key?;
-    let is_on_disk = matches!(before.stable, Disk::Keeper(Some(_)));
-    (!is_on_disk).then(|| about(master, key))
-}
-
 impl Observe for Locked<Redlock> {
-    const TUNING: Tuning = super::TUNING;
-    const INVARIANTS: &'static [Invariant<Self>] = &[show::no_lost_update()];
-    const FACTS: &'static [Fact<Self>] = &FACTS;
+    const TUNING: Tuning = super::params::TUNING;
+    const INVARIANTS: &'static [Invariant<Self>] = spec::INVARIANTS;
+    const FACTS: &'static [Fact<Self>] = &spec::FACTS;
     const FREE_PLAY: Option<FreePlay<Self>> = Some(FreePlay::new(consequence, next_work));
-    const ASSUMPTIONS: &'static [Assumption] = promises::ASSUMPTIONS;
-    const LIVENESS: &'static [Liveness] = promises::LIVENESS;
+    const ASSUMPTIONS: &'static [Assumption] = spec::ASSUMPTIONS;
+    const LIVENESS: &'static [Liveness] = spec::LIVENESS;
 
     fn layout(nodes: u16, _: &Params) -> Layout {
         show::layout::<Redlock>(nodes)
@@ -83,7 +42,7 @@ impl Observe for Locked<Redlock> {
         Cast::new(CAST).times(0, super::masters(nodes))
     }
     fn clients(nodes: u16) -> Range<u16> {
-        show::clients::<Redlock>(nodes)
+        clients::<Redlock>(nodes)
     }
     const ITEMS: &'static [ItemKind] = &[show::LOCK, show::KEY];
     fn holds(cluster: &Cluster<'_, Self>, id: NodeId) -> Vec<Items> {
@@ -96,8 +55,7 @@ impl Observe for Locked<Redlock> {
         })]
     }
     fn observe(ghost: &mut Ghost<Deadlines>, seen: &Transition<'_, Self>) {
-        show::observe(ghost, seen);
-        ghost.lock.observe(seen);
+        spec::observe(ghost, seen);
     }
     fn role(_: &Disk<Option<Key>>, memory: &Memory<Master, Asking>) -> Role {
         match memory {
@@ -128,10 +86,10 @@ impl Observe for Locked<Redlock> {
         }
     }
     fn staging(nodes: u16, _: &Params) -> Staging {
-        crate::distributed_locking::scene::staging(nodes)
+        show::scene::staging(nodes)
     }
     fn scene(cluster: &Cluster<'_, Self>, _: &Self::Ghost, trace: &Trace, now_us: u64) -> Scene {
-        super::scene::scene(cluster, trace, now_us)
+        scene::scene(cluster, trace, now_us)
     }
     fn exhibits(cluster: &Cluster<'_, Self>, _: &Ghost<Deadlines>, trace: &Trace) -> Vec<Exhibit> {
         let caption = "Above, whose key each master had. Below, when each client thought that it had the lock. For all that time a majority \

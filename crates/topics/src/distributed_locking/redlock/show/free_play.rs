@@ -1,19 +1,20 @@
 //! What a fault does to Redlock: a majority that suffices, one that is missed, or a key left behind.
 
-use super::master::Master;
-use super::message::Message::{Set, SetReply, Unlock};
-use super::{MAJORITY, PERSISTED, Redlock, masters};
 use crate::common::absence::{absent, lost_anyway, present};
 use crate::common::quorum::majority;
 use crate::common::text::several;
-use crate::distributed_locking::free_play::{
+use crate::distributed_locking::job::TTL;
+use crate::distributed_locking::protocol::Message::{Lock, Store};
+use crate::distributed_locking::protocol::{Locked, storage_at};
+use crate::distributed_locking::redlock::message::Message::{Set, SetReply, Unlock};
+use crate::distributed_locking::redlock::params::{MAJORITY, PERSISTED};
+use crate::distributed_locking::redlock::rules::master::Master;
+use crate::distributed_locking::redlock::{Redlock, masters};
+use crate::distributed_locking::show::free_play::{
     client_of, dropped_at_storage, nobody_asks, running_clients, shows_heal, storage_back,
     storage_missed, subject, write_taken,
 };
-use crate::distributed_locking::job::TTL;
-use crate::distributed_locking::promises::is_a_client_shut_out;
-use crate::distributed_locking::protocol::Message::{Lock, Store};
-use crate::distributed_locking::protocol::{Locked, storage_at};
+use crate::distributed_locking::spec::is_a_client_shut_out;
 use engine::sim::free_play::{Aftermath, Fault};
 use engine::sim::{Messages, NodeId};
 

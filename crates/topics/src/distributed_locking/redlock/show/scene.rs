@@ -1,11 +1,10 @@
 //! Each master's key as it drains by that master's clock, and the majority of each client that holds the lock.
 
-use super::{Redlock, masters};
 use crate::common::scene::{clock_at, put_some};
 use crate::common::text::seconds;
 use crate::distributed_locking::protocol::{Locked, Memory};
-use crate::distributed_locking::scene;
-use crate::distributed_locking::show::held;
+use crate::distributed_locking::redlock::{Redlock, masters};
+use crate::distributed_locking::show::{held, scene};
 use engine::sim::scene::{Level, Region, Scene, Seat};
 use engine::sim::{Cluster, NodeId, Trace};
 

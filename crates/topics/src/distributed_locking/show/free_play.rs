@@ -1,13 +1,13 @@
 //! What a fault does between a client and the storage, and the work that follows it. Knows no lock.
 
-use super::job::{Job, Phase, REPEAT, TTL};
-use super::protocol::Message::Store;
-use super::protocol::{Ghost, Lock, Locked, storage_at};
-use super::show::clients;
-use super::storage::StoreMessage::{Read, Stale, Value, Write, Written};
-use super::storage::{Attempt, Request, Storage};
 use crate::common::absence::absent;
 use crate::common::reach::running;
+use crate::distributed_locking::job::{Job, Phase, REPEAT, TTL};
+use crate::distributed_locking::protocol::Message::Store;
+use crate::distributed_locking::protocol::{Ghost, Lock, Locked, storage_at};
+use crate::distributed_locking::spec::clients;
+use crate::distributed_locking::storage::StoreMessage::{Read, Stale, Value, Write, Written};
+use crate::distributed_locking::storage::{Attempt, Request, Storage};
 use engine::sim::free_play::{Aftermath, Ask, Fault, Work};
 use engine::sim::{Cluster, MessageId, NodeId};
 
