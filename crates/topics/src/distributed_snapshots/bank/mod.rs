@@ -10,19 +10,16 @@
 //!
 //! All state is on disk: the papers assume nodes that don't fail, so a crash is only a pause here.
 
-mod cut;
-mod free_play;
 mod params;
-mod promises;
 mod rules;
-mod scene;
 mod show;
+mod spec;
 
-use cut::Cut;
 use engine::sim::{
     CommandId, Context, Env, Messages, Node, NodeId, Outcome, ParamSpec, Protocol, Timers,
 };
 use params::Command;
+use spec::cut::Cut;
 
 type Cx<'a> = Context<'a, Bank>;
 type This<'a> = Node<'a, Bank>;

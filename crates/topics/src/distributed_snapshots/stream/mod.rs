@@ -12,17 +12,15 @@
 //! such recovery is an attempt with a number; what belongs to an earlier one is ignored. A gap in a
 //! stream counts as a crash, as a broken connection does, and so does a checkpoint that times out.
 
-mod free_play;
 mod params;
-mod promises;
 mod rules;
-mod scene;
 mod show;
-mod taken;
+mod spec;
 
 use engine::sim::{
     Context, Env, Messages, Never, Node, NodeId, ParamSpec, Params, Protocol, Timers, list,
 };
+use spec::taken;
 
 type Cx<'a> = Context<'a, Stream>;
 type This<'a> = Node<'a, Stream>;

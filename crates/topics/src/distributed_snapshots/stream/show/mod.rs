@@ -1,22 +1,21 @@
-//! What the stream shows: the invariant, facts, node views, the counts.
+//! What the stream shows: node views and the counts.
 
-use super::params::EXACTLY_ONCE;
-use super::promises;
-use super::taken::Taken;
+mod free_play;
+mod scene;
+
+use super::spec::taken::Taken;
+use super::spec::{self, Seen, counter};
 use super::{
-    COORDINATOR, COUNTER, Checkpoint, Counter, Memory, Message, Part, SOURCES, Source, State,
-    Storage, Stream, Wait, free_play,
+    COORDINATOR, COUNTER, Counter, Memory, Message, Part, SOURCES, Source, Storage, Stream, Wait,
 };
 use crate::common::roles;
 use engine::sim::free_play::FreePlay;
 use engine::sim::scene::{Board, Scene, Seats, Staging};
 use engine::sim::{
-    Actor, Assumption, Bindings, Broken, Cast, Cell, Cluster, Cuts, EventMark, Exhibit, Fact,
-    Figure, Invariant, Item, ItemKind, Items, Layout, Ledger, LedgerRow, Liveness, NodeId,
-    NodeView, Observation, Observe, Params, Role, Tone, Trace, Transition, Tuning, list,
+    Actor, Assumption, Cast, Cell, Cluster, Cuts, EventMark, Exhibit, Fact, Figure, Invariant,
+    Item, ItemKind, Items, Layout, Ledger, LedgerRow, Liveness, NodeId, NodeView, Observe, Params,
+    Role, Tone, Trace, Transition, Tuning, list,
 };
-
-type Seen<'a> = Observation<'a, Stream>;
 
 const KEPT: ItemKind = ItemKind::new(
     "record",
@@ -28,26 +27,12 @@ fn item(offset: u32) -> Item {
     Item::new(offset, Tone::Neutral)
 }
 
-fn counter(memory: Option<&Memory>) -> Option<&Counter> {
-    if let Some(Memory::Counter(counter)) = memory { Some(counter) } else { None }
-}
-
 impl Observe for Stream {
     const TUNING: Tuning = super::params::TUNING;
-    const INVARIANTS: &'static [Invariant<Self>] = &[Invariant {
-        name: EXACTLY_ONCE,
-        sentence: "Each record counts exactly once in the state.",
-        check: |_, taken| match taken.wrong() {
-            Some((source, counted, next)) => Err(Broken {
-                nodes: vec![COUNTER, source],
-                says: format!("Node {source}'s first {next} records were counted as {counted}."),
-            }),
-            None => Ok(()),
-        },
-    }];
-    const ASSUMPTIONS: &'static [Assumption] = promises::ASSUMPTIONS;
-    const LIVENESS: &'static [Liveness] = promises::LIVENESS;
-    const FACTS: &'static [Fact<Self>] = FACTS;
+    const INVARIANTS: &'static [Invariant<Self>] = spec::INVARIANTS;
+    const ASSUMPTIONS: &'static [Assumption] = spec::ASSUMPTIONS;
+    const LIVENESS: &'static [Liveness] = spec::LIVENESS;
+    const FACTS: &'static [Fact<Self>] = spec::FACTS;
     const FREE_PLAY: Option<FreePlay<Self>> =
         Some(FreePlay::new(free_play::consequence, free_play::next_work));
     const CUTS: Cuts = Cuts::Drawn;
@@ -171,7 +156,7 @@ impl Observe for Stream {
         Staging::default().seats(Seats::Inside(112, 36)).board(Board::Right(180)).has_knobs(true)
     }
     fn scene(cluster: &Cluster<'_, Self>, ghost: &Self::Ghost, _: &Trace, _: u64) -> Scene {
-        super::scene::scene(cluster, ghost)
+        scene::scene(cluster, ghost)
     }
     fn exhibits(cluster: &Cluster<'_, Self>, taken: &Taken, trace: &Trace) -> Vec<Exhibit> {
         let caption = "A lane for each node. The counter is between barriers from the first barrier of a checkpoint to the last.";
@@ -186,99 +171,6 @@ impl Observe for Stream {
             )),
         ]
     }
-}
-
-/// The counter before and after its step.
-fn counters<'a>(seen: &Seen<'a>) -> Option<(&'a Counter, &'a Counter)> {
-    let acted = seen.acted()?;
-    Some((counter(acted.before.volatile.as_ref())?, counter(acted.after.volatile.as_ref())?))
-}
-
-/// The counter's part of a checkpoint that this step has sent.
-fn recorded(seen: &Seen<'_>) -> Option<(u32, State)> {
-    seen.sent().find_map(|(_, message)| match message {
-        Message::Ack { number, part: Part::State(state) } => Some((*number, *state)),
-        _ => None,
-    })
-}
-
-const FACTS: &[Fact<Stream>] = &[
-    Fact::detail(
-        "first-barrier",
-        "One barrier has reached node {node}, ahead of node {other}'s.",
-        |seen| {
-            let (before, after) = counters(seen)?;
-            let is_first = !before.is_between() && after.is_between();
-            let missing = (0..SOURCES.len()).find(|source| !after.is_ahead(*source))?;
-            is_first.then(|| {
-                Bindings::node(COUNTER)
-                    .with("other", SOURCES.get(missing).copied().unwrap_or_default())
-            })
-        },
-    ),
-    Fact::detail(
-        "state-recorded",
-        "Node {node} records its state for checkpoint {number}. It held back {held} records, and stored {stored}.",
-        |seen| {
-            let (number, state) = recorded(seen)?;
-            let (before, _) = counters(seen)?;
-            Some(
-                Bindings::node(COUNTER)
-                    .with("number", number)
-                    .with("held", before.held.iter().sum::<u32>())
-                    .with("stored", state.under_way.iter().sum::<u32>()),
-            )
-        },
-    ),
-    Fact::milestone("checkpoint-complete", "Checkpoint {number} is complete.", |seen| {
-        let acted = seen.acted()?;
-        let Checkpoint { number, .. } = acted.after.stable.complete;
-        (number > acted.before.stable.complete.number)
-            .then(|| Bindings::node(acted.node).with("number", number))
-    }),
-    Fact::milestone("counter-crashed", "Node {node} crashes, and its counts are gone.", |seen| {
-        (seen.crashed()? == COUNTER).then(|| Bindings::node(COUNTER))
-    }),
-    Fact::milestone(
-        "state-restored",
-        "Node {node} goes back to {counted} counted records.",
-        |seen| {
-            let (before, after) = counters(seen)?;
-            (after.attempt > before.attempt)
-                .then(|| Bindings::node(COUNTER).with("counted", after.counted.iter().sum::<u32>()))
-        },
-    ),
-    Fact::detail(
-        "checkpoint-after-crash",
-        "Checkpoint {number} is complete, and after the rollback each record still counts once.",
-        |seen| {
-            let acted = seen.acted()?;
-            let (before, after) = (&acted.before.stable, &acted.after.stable);
-            let is_right = seen.ghost().wrong().is_none();
-            let is_new = after.complete.number > before.complete.number;
-            (is_new && is_right && after.attempt > 1)
-                .then(|| Bindings::node(COUNTER).with("number", after.complete.number))
-        },
-    ),
-    Fact::milestone("counted-twice", "{count} records of node {other} count twice.", |seen| {
-        off_by(seen, |counted, next| counted.checked_sub(next))
-    }),
-    Fact::milestone(
-        "records-lost",
-        "{count} records of node {other} are lost: sent, and never counted.",
-        |seen| off_by(seen, |counted, next| next.checked_sub(counted)),
-    ),
-];
-
-fn off_by(seen: &Seen<'_>, by: fn(u32, u32) -> Option<u32>) -> Option<Bindings> {
-    let (source, counted, next) = seen.ghost().wrong()?;
-    let count = by(counted, next)?;
-    Some(
-        Bindings::nodes([COUNTER, source])
-            .with("node", COUNTER)
-            .with("other", source)
-            .with("count", count),
-    )
 }
 
 /// A row for each source: what it has sent, and what has become of that.

@@ -1,9 +1,10 @@
 //! Money as coins, markers as flags, and the snapshot as a sheet that fills in and adds up.
 
-use super::cut::{Crossing, Cut, sum};
-use super::show::{all_money, is_behind};
-use super::{Bank, Message};
+use super::is_behind;
 use crate::common::scene::asking;
+use crate::distributed_snapshots::bank::spec::all_money;
+use crate::distributed_snapshots::bank::spec::cut::{Crossing, Cut, sum};
+use crate::distributed_snapshots::bank::{Bank, Message};
 use engine::sim::scene::{Cargo, Fill, Knob, Look, Piece, Pile, Press, Scene, Seat, Sheet, Slots};
 use engine::sim::{Cluster, NodeId, Tone, list};
 

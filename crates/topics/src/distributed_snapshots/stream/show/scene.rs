@@ -1,8 +1,10 @@
 //! What the sources have sent and the counter has counted, beside the last checkpoint. Barriers are flags.
 
-use super::taken::Taken;
-use super::{COORDINATOR, COUNTER, Checkpoint, Memory, Message, Stream};
 use crate::common::scene::{crashing, hue, places};
+use crate::distributed_snapshots::stream::spec::taken::Taken;
+use crate::distributed_snapshots::stream::{
+    COORDINATOR, COUNTER, Checkpoint, Memory, Message, Stream,
+};
 use engine::sim::scene::{Cargo, Fill, Piece, Scene, Seat, Sheet, Slots};
 use engine::sim::{Cluster, NodeId, Tone};
 

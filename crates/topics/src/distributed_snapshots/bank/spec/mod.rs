@@ -1,12 +1,76 @@
-//! What snapshots of the bank assume, and when one must be complete.
+//! What the bank promises: invariants, liveness, and assumptions.
+
+pub mod cut;
+pub mod facts;
 
 use super::params::{CONSISTENT, METHOD, MONEY, Method, method};
-use super::{Bank, Message};
+use super::{Bank, Message, OPENING_BALANCE};
 use crate::common::sources::FIXED_SETTING;
-use engine::sim::{Assumption, Choice, Liveness, World};
+use cut::{Crossing, Cut, disks, sum};
+use engine::sim::{Assumption, Broken, Choice, Cluster, Invariant, Liveness, World};
 
 const PAPER: &str = "Chandy and Lamport 1985, section 2";
 const SAFETY: &[&str] = &[MONEY, CONSISTENT];
+
+pub const INVARIANTS: &[Invariant<Bank>] = &[
+    Invariant {
+        name: MONEY,
+        sentence: "A complete snapshot holds exactly as much money as the bank began with.",
+        check: money_is_conserved,
+    },
+    Invariant {
+        name: CONSISTENT,
+        sentence: "If a snapshot includes the receipt of a message, it includes its sending.",
+        check: |_, cut| match cut.inconsistent {
+            Some(Crossing { from, to, amount, .. }) => Err(Broken {
+                nodes: vec![from, to],
+                says: format!(
+                    "Node {to} got {amount} before it recorded its state, and node {from} sent it after recording its own."
+                ),
+            }),
+            None => Ok(()),
+        },
+    },
+];
+
+/// All money that the bank began with.
+pub(super) fn all_money(cluster: &Cluster<'_, Bank>) -> u32 {
+    OPENING_BALANCE * u32::from(cluster.nodes())
+}
+
+fn is_by_hand(cluster: &Cluster<'_, Bank>) -> bool {
+    method(cluster.params()) == Method::ByHand
+}
+
+fn money_is_conserved(cluster: &Cluster<'_, Bank>, cut: &Cut) -> Result<(), Broken> {
+    let money = all_money(cluster);
+    let total = |number: u32| {
+        let recorded = sum(cluster, number)?.total();
+        if !is_by_hand(cluster) {
+            return Some(recorded);
+        }
+        // By hand, nodes record no channels: what crosses the latest cut stands for them.
+        (number == cut.number).then(|| recorded + cut.arrived + coming(cluster, cut).sum::<u32>())
+    };
+    let numbers = disks(cluster).next().into_iter().flat_map(|disk| &disk.recordings);
+    let mut totals =
+        numbers.filter_map(|recording| Some((recording.number, total(recording.number)?)));
+    match totals.find(|(_, total)| *total != money) {
+        Some((number, total)) => Err(Broken {
+            nodes: cluster.ids().collect(),
+            says: format!("Snapshot {number} holds {total}, and the bank began with {money}."),
+        }),
+        None => Ok(()),
+    }
+}
+
+/// Transfers that were sent before the cut and are still in flight.
+fn coming(cluster: &Cluster<'_, Bank>, cut: &Cut) -> impl Iterator<Item = u32> {
+    cluster.messages().filter_map(|(_, message)| match message {
+        Message::Transfer(transfer) if transfer.color < cut.number => Some(transfer.amount),
+        _ => None,
+    })
+}
 
 pub const ASSUMPTIONS: &[Assumption] = &[
     Assumption::given(

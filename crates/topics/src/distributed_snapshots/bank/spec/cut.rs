@@ -1,8 +1,8 @@
 //! The cut that the latest snapshot makes through the run: what crosses it, and what the accounts
 //! really went through meanwhile. No node knows this.
 
-use super::params::{Method, method};
-use super::{Account, Bank, Message};
+use crate::distributed_snapshots::bank::params::{Method, method};
+use crate::distributed_snapshots::bank::{Account, Bank, Message};
 use engine::sim::{Cluster, NodeId, Transition};
 
 /// Ways in which the accounts stood that are kept, at most.

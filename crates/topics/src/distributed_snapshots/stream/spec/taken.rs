@@ -1,7 +1,9 @@
 //! How far the counter has got in each log, as the messages show it. Its counts are checked against
 //! this.
 
-use super::{BySource, COUNTER, Memory, Message, SOURCES, Stream, source};
+use crate::distributed_snapshots::stream::{
+    BySource, COUNTER, Memory, Message, SOURCES, Stream, source,
+};
 use engine::sim::{NodeId, Transition};
 
 /// The counter as it was after its last step.

@@ -1,12 +1,11 @@
 //! What a fault does to a snapshot, and to the money that it counts.
 
-use super::cut::{Cut, disks, sum};
-use super::params::{Method, STUCK, method};
-use super::promises::is_stuck;
-use super::show::all_money;
-use super::{Bank, Message, Recording};
 use crate::common::absence::repaired;
 use crate::common::reach::running;
+use crate::distributed_snapshots::bank::params::{Method, STUCK, method};
+use crate::distributed_snapshots::bank::spec::cut::{Cut, disks, sum};
+use crate::distributed_snapshots::bank::spec::{all_money, is_stuck};
+use crate::distributed_snapshots::bank::{Bank, Message, Recording};
 use engine::sim::free_play::{Aftermath, Ask, Fault, Work};
 use engine::sim::{Cluster, MessageId, NodeId};
 

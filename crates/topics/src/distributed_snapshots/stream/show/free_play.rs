@@ -1,10 +1,12 @@
 //! What a fault does to a stream: checkpoints wait, and then everybody returns to the last one.
 
-use super::params::COMPLETE_ONLY;
-use super::promises::is_connected;
-use super::taken::Taken;
-use super::{COORDINATOR, COUNTER, Memory, Message, SOURCES, Stream};
 use crate::common::absence::{absent, lost_anyway, out_of_reach, repaired};
+use crate::distributed_snapshots::stream::params::COMPLETE_ONLY;
+use crate::distributed_snapshots::stream::spec::is_connected;
+use crate::distributed_snapshots::stream::spec::taken::Taken;
+use crate::distributed_snapshots::stream::{
+    COORDINATOR, COUNTER, Memory, Message, SOURCES, Stream,
+};
 use engine::sim::free_play::{Aftermath, Fault, Work};
 use engine::sim::{Cluster, MessageId, Messages};
 
