@@ -9,7 +9,7 @@ mod saga;
 mod three_phase;
 mod two_phase;
 
-use super::{Entry, Topic, Workload, joined};
+use crate::{Entry, Topic, Workload};
 use atomic::Atomic;
 use engine::sim::{Conditions, Erased, ExhibitKind, Latency};
 

@@ -12,19 +12,16 @@
 //!
 //! - [`log`]: what a node writes down before it says it.
 //! - [`account`]: an account, its lock, and those who wait for it.
-//! - [`bank`]: what a bank does whatever the protocol: vote, commit, abort, recover.
-//! - [`past`]: who has ever decided what.
-//! - [`promises`]: what is assumed, and when transfers must end.
+//! - [`rules`]: what a bank does whatever the protocol: vote, commit, abort, recover.
+//! - [`spec::past`]: who has ever decided what.
+//! - [`spec`]: what is assumed, and when transfers must end.
 
 pub mod account;
-pub mod bank;
-pub mod free_play;
 pub mod log;
 pub mod params;
-pub mod past;
-pub mod promises;
-mod scene;
-pub mod show;
+pub(super) mod rules;
+pub(super) mod show;
+pub(super) mod spec;
 
 use account::Account;
 use engine::sim::free_play::FreePlay;
@@ -32,12 +29,12 @@ use engine::sim::protocol::Data;
 use engine::sim::scene::Slots;
 use engine::sim::sorted::SortedMap;
 use engine::sim::{
-    Assumption, Cluster, CommandId, Context, Env, Fact, Layout, Messages, Node, NodeId, Outcome,
-    ParamSpec, Params, Protocol, Shape, TimerArgument, Timers, Trace, Tuning, World,
+    Assumption, Cluster, CommandId, Context, Env, Fact, Messages, Node, NodeId, Outcome, ParamSpec,
+    Params, Protocol, TimerArgument, Timers, Trace, Tuning, World,
 };
 use log::Entry;
 use params::Request;
-use past::Past;
+use spec::past::Past;
 use std::fmt;
 use std::marker::PhantomData;
 
@@ -121,7 +118,7 @@ pub trait Commit: Sized + 'static {
     /// They begin with [`params::PARAMS`].
     const PARAMS: &'static [ParamSpec];
     const TUNING: Tuning;
-    /// They begin with [`show::facts`].
+    /// They begin with [`spec::facts`].
     const FACTS: &'static [Fact<Atomic<Self>>];
     const ASSUMPTIONS: &'static [Assumption];
     /// Its answers to a reader's faults.
@@ -255,12 +252,6 @@ pub fn banks(nodes: u16) -> impl Iterator<Item = NodeId> + Clone {
     (1..nodes).map(NodeId)
 }
 
-/// The coordinator at the top, and the banks below it from left to right.
-pub fn layout(nodes: u16) -> Layout {
-    let clockwise = [COORDINATOR].into_iter().chain((1..nodes).rev().map(NodeId));
-    Layout { shape: Shape::Ring(clockwise.collect()), linked: None }
-}
-
 /// What a transfer of that amount to each bank but the first adds to the account of a bank. The sum
 /// over all banks is 0.
 pub fn change(bank: NodeId, amount: i32, nodes: u16) -> i32 {
@@ -300,14 +291,14 @@ impl<C: Commit> Protocol for Atomic<C> {
         Stable { is_replacement: true, opening: 0, ..Self::blank_disk(env) }
     }
     fn on_start(stable: &mut Self::Stable, cx: &mut Cx<'_, C>) -> Self::Volatile {
-        let mut volatile = bank::recover(stable);
+        let mut volatile = rules::recover(stable);
         if cx.me() == COORDINATOR && cx.on(params::AT_ONCE) && !stable.is_replacement {
             ask_for_votes(&mut Node { stable, volatile: &mut volatile }, params::AMOUNT, cx);
         }
         volatile
     }
     fn on_restart(stable: &mut Self::Stable, cx: &mut Cx<'_, C>) -> Self::Volatile {
-        let mut volatile = bank::recover(stable);
+        let mut volatile = rules::recover(stable);
         C::on_recovery(&mut Node { stable, volatile: &mut volatile }, cx);
         volatile
     }
@@ -327,7 +318,7 @@ impl<C: Commit> Protocol for Atomic<C> {
             Request::Read if cx.me() == COORDINATOR => {
                 cx.reply(id, Outcome::Refused("node 0 has no account"));
             }
-            Request::Read => bank::read(node, id, cx),
+            Request::Read => rules::read(node, id, cx),
         }
     }
 }
@@ -345,4 +336,10 @@ fn ask_for_votes<C: Commit>(node: &mut This<'_, C>, amount: i32, cx: &mut Cx<'_,
     }
     C::await_votes(node, tx, cx);
     tx
+}
+
+/// The words of a request for a vote.
+pub fn prepare_words(tx: Tx, change: i32) -> String {
+    let (verb, amount) = (if change < 0 { "take" } else { "add" }, change.abs());
+    format!("Prepare {tx}: can you {verb} {amount}?")
 }

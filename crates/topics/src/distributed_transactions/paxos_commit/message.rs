@@ -1,7 +1,7 @@
-//! What nodes say to each other, in types and in words, and what comes true in this protocol alone.
+//! What nodes say to each other, in types and in words.
 
 use super::{Ballot, PaxosCommit};
-use crate::distributed_transactions::atomic::{Atomic, Tx, show};
+use crate::distributed_transactions::atomic::{self, Atomic, Tx};
 use engine::sim::sorted::SortedMap;
 use engine::sim::{Bindings, Messages, NodeId, Observation};
 
@@ -11,7 +11,7 @@ type Seen<'a> = Observation<'a, Atomic<PaxosCommit>>;
 pub enum Message {
     /// Can you commit your part?
     #[request("P", Candidate)]
-    #[says(show::prepare_words(*tx, *change))]
+    #[says(atomic::prepare_words(*tx, *change))]
     #[label(if *change < 0 => "Prepare −{}", -change)]
     #[label("Prepare +{change}")]
     Prepare { tx: Tx, change: i32 },

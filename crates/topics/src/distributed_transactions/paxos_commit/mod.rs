@@ -18,26 +18,27 @@
 //! With F failures to survive there are 2F + 1 acceptors: the coordinator and the first 2F banks. With F = 0
 //! this is two-phase commit.
 
-mod free_play;
 mod message;
+mod params;
 mod rules;
-mod scene;
+mod show {
+    pub mod free_play;
+    pub mod scene;
+}
+mod spec;
 
 use super::LATENCY_US_MAX;
-use super::atomic::free_play::{next_work, undecided};
-use super::atomic::{Atomic, COORDINATOR, Commit, Cx, This, Tx, params, promises, show};
-use super::joined;
-use crate::common::fit::keep_majority_correct;
+use super::atomic::params::PATIENCE;
+use super::atomic::show::free_play::{next_work, undecided};
+use super::atomic::{Atomic, Commit, Cx, This, Tx};
 use crate::common::timing::{down, latency_us};
 use engine::sim::free_play::FreePlay;
 use engine::sim::scene::Slots;
 use engine::sim::sorted::SortedMap;
-use engine::sim::tuning::{Changed, SIZE, Settings};
-use engine::sim::{
-    Assumption, Choice, Cluster, Fact, NodeId, ParamSpec, Params, Step, Trace, Tuning, World,
-    params,
-};
+use engine::sim::{Assumption, Cluster, Fact, NodeId, ParamSpec, Params, Trace, Tuning, World};
 use message::Message;
+use params::FAILURES;
+use show::{free_play, scene};
 
 /// The protocol's own part.
 pub struct PaxosCommit;
@@ -86,75 +87,10 @@ pub struct Leading {
     pub is_proposed: bool,
 }
 
-params! {
-    ..params::PARAMS;
-
-    /// There are 2F + 1 acceptors, each on a node of its own. With 0 this is two-phase commit.
-    FAILURES = failures("Failures to survive (F)"): 0..=2, default 1;
-
-    /// A vote counts once a majority has accepted it. Without this rule one acceptor is enough.
-    pub MAJORITY = majority("Wait for a majority of the acceptors"):
-        rule protects params::AGREEMENT;
-
-    /// A vote that was accepted may have been counted already. Without this rule a new leader
-    /// treats it as missing, and aborts.
-    pub ADOPT = adopt("A new leader adopts accepted votes"): rule protects params::AGREEMENT;
-}
-
-const TUNING: Tuning = Tuning::new(&[SIZE, "failures", "refuses", "patience_ms"])
-    .counting("participant", "participants", 1)
-    .with_live(&["patience_ms"])
-    .with_fit(fit);
-
-fn fit(settings: &mut Settings, changed: Changed) -> Result<(), String> {
-    keep_majority_correct(settings, changed, FAILURES.index());
-    params::fit(settings, changed)
-}
-
 /// How many failures the acceptors of a cluster survive.
 pub fn failures(params: &Params, nodes: u16) -> u16 {
     u16::try_from(params.count(FAILURES)).unwrap_or(0).min((nodes - 1) / 2)
 }
-
-const SAME_ACCEPTORS: Assumption = Assumption::custom(
-    [
-        "fixed-acceptors",
-        "The acceptors stay the same once a transfer has begun.",
-        "F changed in mid-transfer, so new quorums may miss old ones",
-    ],
-    "Gray and Lamport 2006: in their specification, the acceptors are a constant",
-    keeps_acceptors,
-)
-.only(&[params::AGREEMENT, promises::TRANSFERS_END]);
-
-fn keeps_acceptors(world: &World, step: &Step<'_>) -> bool {
-    !matches!(step.choice, Choice::Param { index, .. } if *index == FAILURES.index())
-        || world
-            .cluster::<Atomic<PaxosCommit>>()
-            .disk(COORDINATOR)
-            .is_none_or(|disk| disk.last.0 == 0)
-}
-
-const FACTS: [Fact<Atomic<PaxosCommit>>; 15] = joined(&[
-    &show::facts(),
-    &[
-        Fact::milestone(
-            "ballot-started",
-            "Node {node} stops waiting, and tries to finish {tx} in ballot {ballot}.",
-            message::ballot_started,
-        ),
-        Fact::milestone(
-            "votes-adopted",
-            "Node {node} finds all votes on {tx} among the acceptors: it may be committed already.",
-            |seen| message::proposed(seen, true),
-        ),
-        Fact::milestone(
-            "vote-missing",
-            "Node {node} finds no yes from node {other} on {tx}, so it proposes a no.",
-            |seen| message::proposed(seen, false),
-        ),
-    ],
-]);
 
 impl Commit for PaxosCommit {
     type Disk = Disk;
@@ -162,11 +98,10 @@ impl Commit for PaxosCommit {
     type Message = Message;
 
     const NAME: &'static str = "Paxos Commit";
-    const PARAMS: &'static [ParamSpec] = PARAMS;
-    const TUNING: Tuning = TUNING;
-    const FACTS: &'static [Fact<Atomic<Self>>] = &FACTS;
-    const ASSUMPTIONS: &'static [Assumption] =
-        &[promises::DISKS, SAME_ACCEPTORS, promises::TIMERS_FIT];
+    const PARAMS: &'static [ParamSpec] = params::PARAMS;
+    const TUNING: Tuning = params::TUNING;
+    const FACTS: &'static [Fact<Atomic<Self>>] = &spec::FACTS;
+    const ASSUMPTIONS: &'static [Assumption] = spec::ASSUMPTIONS;
     const FREE_PLAY: FreePlay<Atomic<Self>> = FreePlay::new(free_play::consequence, next_work);
     const TIMEOUTS: u64 = 30;
     const FORCES_COMMIT: bool = false;
@@ -230,7 +165,7 @@ impl Commit for PaxosCommit {
         if down(world, 2 * failures + 1) > failures {
             return Some("most acceptors are down");
         }
-        (world.params().us(params::PATIENCE) <= 4 * latency_us(world, LATENCY_US_MAX))
+        (world.params().us(PATIENCE) <= 4 * latency_us(world, LATENCY_US_MAX))
             .then_some("the timeout is shorter than a ballot's two round trips")
     }
     fn failures(params: &Params, nodes: u16) -> u16 {

@@ -1,13 +1,14 @@
 //! The rules, one function each.
 
 use super::message::Message;
-use super::{ADOPT, Acceptor, Ballot, Disk, Leading, MAJORITY, PaxosCommit, failures};
+use super::params::{ADOPT, MAJORITY};
+use super::{Acceptor, Ballot, Disk, Leading, PaxosCommit, failures};
 use crate::common::quorum::majority;
 use crate::common::votes;
 use crate::distributed_transactions::atomic::log::Record;
 use crate::distributed_transactions::atomic::params::{ALL_VOTES, FORCE, PATIENCE};
 use crate::distributed_transactions::atomic::{
-    self, COORDINATOR, Patience, State, Tx, bank, banks,
+    self, COORDINATOR, Patience, State, Tx, banks, rules,
 };
 use engine::sim::NodeId;
 use engine::sim::sorted::SortedMap;
@@ -17,7 +18,7 @@ type This<'a> = atomic::This<'a, PaxosCommit>;
 
 pub fn on_message(node: &mut This<'_>, from: NodeId, message: &Message, cx: &mut Cx<'_>) {
     match message {
-        Message::Prepare { tx, change } => bank::prepare(node, *tx, *change, cx),
+        Message::Prepare { tx, change } => rules::prepare(node, *tx, *change, cx),
         Message::Yes(tx) => accept_vote(node, from, *tx, cx),
         Message::No(tx) if node.volatile.state(*tx) == Some(State::Working) => {
             conclude(node, *tx, false, cx);
@@ -97,7 +98,7 @@ fn accept_vote(node: &mut This<'_>, bank: NodeId, tx: Tx, cx: &mut Cx<'_>) {
     if votes.len() == banks(cx.nodes()).count() {
         cx.rule("accept");
         store_votes(node, tx);
-        bank::force(node, tx, Record::Accept, cx);
+        rules::force(node, tx, Record::Accept, cx);
         cx.say(|| format!("I have accepted every bank's yes on {tx}."));
         tell(node, COORDINATOR, Message::Accepted(tx, 0), cx);
     }
@@ -145,7 +146,7 @@ fn promise(node: &mut This<'_>, from: NodeId, tx: Tx, ballot: Ballot, cx: &mut C
     let acceptor = store_votes(node, tx);
     acceptor.promised = ballot;
     let accepted = acceptor.accepted.clone();
-    bank::force(node, tx, Record::Accept, cx);
+    rules::force(node, tx, Record::Accept, cx);
     cx.say(|| {
         format!("I take part in no ballot below {ballot}, and report {} votes.", accepted.len())
     });
@@ -220,7 +221,7 @@ fn accept_proposal(
     node.volatile.own.votes.remove(&tx);
     acceptor.promised = ballot;
     acceptor.accepted = votes.iter().map(|(bank, yes)| (*bank, (ballot, *yes))).collect();
-    bank::force(node, tx, Record::Accept, cx);
+    rules::force(node, tx, Record::Accept, cx);
     tell(node, from, Message::Accepted(tx, ballot), cx);
 }
 
@@ -242,7 +243,7 @@ fn handle_accepted(node: &mut This<'_>, from: NodeId, tx: Tx, ballot: Ballot, cx
 fn conclude(node: &mut This<'_>, tx: Tx, commit: bool, cx: &mut Cx<'_>) {
     cx.rule("decide");
     node.volatile.own.leading.remove(&tx);
-    bank::decide(node, tx, commit, cx);
+    rules::decide(node, tx, commit, cx);
     cx.say(|| format!("{tx} is {}.", if commit { "committed" } else { "aborted" }));
     cx.broadcast(if commit { Message::Commit(tx) } else { Message::Abort(tx) });
 }
@@ -250,7 +251,7 @@ fn conclude(node: &mut This<'_>, tx: Tx, commit: bool, cx: &mut Cx<'_>) {
 fn learn(node: &mut This<'_>, tx: Tx, commit: bool, cx: &mut Cx<'_>) {
     cx.rule("learn the outcome");
     node.volatile.own.leading.remove(&tx);
-    bank::learn(node, tx, commit, cx);
+    rules::learn(node, tx, commit, cx);
 }
 
 /// After a crash a bank that is in doubt finds out for itself.
@@ -259,7 +260,7 @@ pub fn recover(node: &mut This<'_>, cx: &mut Cx<'_>) {
     if !cx.on(FORCE) {
         node.stable.own = Disk::default();
     }
-    let open: Vec<Tx> = bank::in_doubt(&node.volatile.transfers).collect();
+    let open: Vec<Tx> = rules::in_doubt(&node.volatile.transfers).collect();
     for tx in open {
         start_ballot(node, tx, cx);
     }

@@ -9,19 +9,18 @@
 //!     0 ─Next─▶ bank 1 ─Next─▶ bank 2 ─Back─▶ bank 1 ─Over─▶ 0
 //! ```
 //!
-//! - [`steps`]: what a bank does, the same in both.
-//! - [`orchestrated`], [`choreographed`]: who tells whom.
+//! - [`rules::steps`]: what a bank does, the same in both.
+//! - [`rules::orchestrated`], [`rules::choreographed`]: who tells whom.
 
-mod choreographed;
-mod free_play;
 mod message;
-mod orchestrated;
 pub mod params;
-mod past;
-mod promises;
-mod scene;
+mod rules {
+    pub mod choreographed;
+    pub mod orchestrated;
+    mod steps;
+}
 mod show;
-mod steps;
+mod spec;
 
 use super::atomic::account;
 use engine::sim::sorted::SortedMap;
@@ -30,6 +29,8 @@ use engine::sim::{
 };
 use message::Message;
 use params::Request;
+use rules::{choreographed, orchestrated};
+use spec::past;
 use std::fmt;
 
 type Cx<'a> = Context<'a, Saga>;

@@ -1,7 +1,7 @@
-//! What nodes say to each other, in types and in words, and what comes true in this protocol alone.
+//! What nodes say to each other, in types and in words.
 
 use super::ThreePhase;
-use crate::distributed_transactions::atomic::{Atomic, State, Tx, show};
+use crate::distributed_transactions::atomic::{self, Atomic, COORDINATOR, State, Tx};
 use engine::sim::{Bindings, Messages, Observation};
 
 type Seen<'a> = Observation<'a, Atomic<ThreePhase>>;
@@ -10,7 +10,7 @@ type Seen<'a> = Observation<'a, Atomic<ThreePhase>>;
 pub enum Message {
     /// Phase 1: can you commit your part?
     #[request("P", Candidate)]
-    #[says(show::prepare_words(*tx, *change))]
+    #[says(atomic::prepare_words(*tx, *change))]
     #[label(if *change < 0 => "Prepare −{}", -change)]
     #[label("Prepare +{change}")]
     Prepare { tx: Tx, change: i32 },
@@ -67,7 +67,7 @@ pub fn backup_took_over(seen: &Seen<'_>) -> Option<Bindings> {
         leads(round) && was.own.rounds.get(tx).is_none_or(|before| !leads(before))
     })?;
     let state = was.state(*tx)?;
-    (acted.node != super::super::atomic::COORDINATOR)
+    (acted.node != COORDINATOR)
         .then(|| Bindings::node(acted.node).with("tx", tx).with("state", state.words()))
 }
 

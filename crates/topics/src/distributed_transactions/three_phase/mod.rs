@@ -14,23 +14,24 @@
 //! network doesn't split. A node that comes back after a crash takes no part in the termination
 //! protocol. It only asks for the outcome. If every node has crashed, the transfer ends once all are back.
 
-mod free_play;
 mod message;
+mod params;
 mod rules;
-mod scene;
+mod show {
+    pub mod free_play;
+    pub mod scene;
+}
+mod spec;
 
-use super::atomic::free_play::{next_work, undecided};
-use super::atomic::{Atomic, Commit, Cx, This, Tx, params, promises, show, wait};
-use super::joined;
-use crate::common::sources::FIXED_SETTING;
+use super::atomic::show::free_play::{next_work, undecided};
+use super::atomic::{Atomic, Commit, Cx, This, Tx, wait};
 use engine::sim::free_play::FreePlay;
 use engine::sim::scene::Slots;
 use engine::sim::sorted::SortedMap;
-use engine::sim::tuning::SIZE;
-use engine::sim::{
-    Assumption, Cluster, Fact, NodeId, ParamSpec, Params, Status, Trace, Tuning, World, params,
-};
+use engine::sim::{Assumption, Cluster, Fact, NodeId, ParamSpec, Params, Trace, Tuning, World};
 use message::Message;
+use params::TERMINATION;
+use show::{free_play, scene};
 
 /// The protocol's own part.
 pub struct ThreePhase;
@@ -53,83 +54,10 @@ pub struct Round {
     pub is_recovering: bool,
 }
 
-params! {
-    ..params::PARAMS;
-
-    /// A backup is Skeen's termination protocol. The other way is what many descriptions say: after
-    /// a yes, abort; after a pre-commit, commit.
-    TERMINATION = termination("If the coordinator is silent"):
-        choice ["a backup takes over", "each bank decides by its own timer"];
-
-    /// Only when all are uncertain, or all pre-committed, does a backup decide. Without this rule
-    /// the next backup may decide otherwise.
-    pub ALIGN = align("A backup first brings all to its own state"):
-        rule protects params::AGREEMENT;
-}
-
-const TUNING: Tuning = Tuning::new(&[SIZE, "refuses", "patience_ms"])
-    .counting("participant", "participants", 1)
-    .with_fit(params::fit);
-
 /// Whether each bank decides by its own timer, which is not Skeen's protocol.
 pub fn each_decides_alone(params: &Params) -> bool {
     params.choice(TERMINATION) == 1
 }
-
-const PAPER: &str = "Skeen 1981: a reliable network that detects crashes";
-const SAFETY: &[&str] = &[params::AGREEMENT];
-
-/// All but the disks say the same: a node that stays silent until a timeout has crashed.
-const ASSUMPTIONS: &[Assumption] = &[
-    promises::DISKS,
-    promises::TIMERS_FIT,
-    Assumption::given(
-        ["backup", "A backup takes over from a silent coordinator.", "each bank decides alone"],
-        "Skeen 1981, the termination protocol",
-        |params, _| !each_decides_alone(params),
-    )
-    .only(SAFETY),
-    // A node may crash halfway through sending to all.
-    Assumption::no_loss(PAPER)
-        .except(|world, node| world.status(node) == Status::Down)
-        .only(SAFETY),
-    Assumption::delay_at_most(PAPER, |params, _| params.us(params::PATIENCE) / 2 - 1)
-        .worded("A message takes less than half the timeout.", "a message took too long")
-        .only(SAFETY),
-    Assumption::no_pauses(PAPER).only(SAFETY),
-    Assumption::right_timers(PAPER).only(SAFETY),
-    Assumption::fixed(
-        [
-            "fixed-patience",
-            "The timeout stays the same.",
-            "the timeout changed, so silence may no longer mean a crash",
-        ],
-        FIXED_SETTING,
-        &[params::PATIENCE.index()],
-    )
-    .only(SAFETY),
-];
-
-const FACTS: [Fact<Atomic<ThreePhase>>; 15] = joined(&[
-    &show::facts(),
-    &[
-        Fact::detail(
-            "pre-committed",
-            "Node {node} knows that all have voted yes on {tx}.",
-            |seen| show::came_to(seen, super::atomic::State::Precommitted),
-        ),
-        Fact::milestone(
-            "backup-took-over",
-            "Node {node} gives up on the coordinator, and takes over {tx}. It is {state}.",
-            message::backup_took_over,
-        ),
-        Fact::milestone(
-            "stepped-back",
-            "Node {node} reverts from pre-committed to uncertain, like backup node {other}.",
-            message::stepped_back,
-        ),
-    ],
-]);
 
 impl Commit for ThreePhase {
     type Disk = ();
@@ -137,10 +65,10 @@ impl Commit for ThreePhase {
     type Message = Message;
 
     const NAME: &'static str = "Three-phase commit";
-    const PARAMS: &'static [ParamSpec] = PARAMS;
-    const TUNING: Tuning = TUNING;
-    const FACTS: &'static [Fact<Atomic<Self>>] = &FACTS;
-    const ASSUMPTIONS: &'static [Assumption] = ASSUMPTIONS;
+    const PARAMS: &'static [ParamSpec] = params::PARAMS;
+    const TUNING: Tuning = params::TUNING;
+    const FACTS: &'static [Fact<Atomic<Self>>] = &spec::FACTS;
+    const ASSUMPTIONS: &'static [Assumption] = spec::ASSUMPTIONS;
     const FREE_PLAY: FreePlay<Atomic<Self>> = FreePlay::new(free_play::consequence, next_work);
     const TIMEOUTS: u64 = 30;
     const PRECOMMITS: bool = true;

@@ -1,12 +1,13 @@
 //! The rules, one function each.
 
 use super::message::Message;
-use super::{ALIGN, Round, ThreePhase, each_decides_alone};
+use super::params::ALIGN;
+use super::{Round, ThreePhase, each_decides_alone};
 use crate::common::votes;
 use crate::distributed_transactions::atomic::log::Record;
 use crate::distributed_transactions::atomic::params::{ALL_VOTES, PATIENCE};
 use crate::distributed_transactions::atomic::{
-    self, COORDINATOR, Patience, State, Tx, bank, banks, wait,
+    self, COORDINATOR, Patience, State, Tx, banks, rules, wait,
 };
 use engine::sim::NodeId;
 
@@ -15,7 +16,7 @@ type This<'a> = atomic::This<'a, ThreePhase>;
 
 pub fn on_message(node: &mut This<'_>, from: NodeId, message: Message, cx: &mut Cx<'_>) {
     match message {
-        Message::Prepare { tx, change } => bank::prepare(node, tx, change, cx),
+        Message::Prepare { tx, change } => rules::prepare(node, tx, change, cx),
         Message::Yes(tx) => handle_yes(node, from, tx, cx),
         Message::No(tx) if node.volatile.state(tx) == Some(State::Working) => finish(node, tx, cx),
         Message::PreCommit(tx) => move_to(node, from, tx, State::Precommitted, cx),
@@ -53,7 +54,7 @@ fn count(node: &mut This<'_>, tx: Tx, from: NodeId, cx: &Cx<'_>) -> bool {
 
 fn precommit(node: &mut This<'_>, tx: Tx, cx: &mut Cx<'_>) {
     node.volatile.set_state(tx, State::Precommitted);
-    bank::force(node, tx, Record::Precommit, cx);
+    rules::force(node, tx, Record::Precommit, cx);
     cx.say(|| {
         format!("All have voted yes on {tx}. Before anybody commits, all have to know that.")
     });
@@ -97,7 +98,7 @@ fn move_to(node: &mut This<'_>, from: NodeId, tx: Tx, state: State, cx: &mut Cx<
     cx.rule("bring all to one state");
     node.volatile.set_state(tx, state);
     let record = if is_precommitted { Record::Precommit } else { Record::Yes };
-    bank::force(node, tx, record, cx);
+    rules::force(node, tx, record, cx);
     cx.send(from, Message::Ack(tx));
     follow(tx, cx);
 }
@@ -113,14 +114,14 @@ fn handle_ack(node: &mut This<'_>, from: NodeId, tx: Tx, cx: &mut Cx<'_>) {
 fn finish(node: &mut This<'_>, tx: Tx, cx: &mut Cx<'_>) {
     cx.rule("decide");
     let commit = node.volatile.state(tx) == Some(State::Precommitted);
-    bank::decide(node, tx, commit, cx);
+    rules::decide(node, tx, commit, cx);
     cx.say(|| format!("I lead, and I {} {tx}.", if commit { "commit" } else { "abort" }));
     cx.broadcast(if commit { Message::Commit(tx) } else { Message::Abort(tx) });
 }
 
 fn learn(node: &mut This<'_>, tx: Tx, commit: bool, cx: &mut Cx<'_>) {
     cx.rule("learn the outcome");
-    bank::learn(node, tx, commit, cx);
+    rules::learn(node, tx, commit, cx);
 }
 
 /// The node has waited long enough. Under the assumptions, the silent node has crashed.
@@ -148,7 +149,7 @@ fn suspect(node: &mut This<'_>, tx: Tx, cx: &mut Cx<'_>) {
         cx.say(|| {
             format!("I hear nothing, so I {} {tx}.", if commit { "commit" } else { "abort" })
         });
-        return bank::decide(node, tx, commit, cx);
+        return rules::decide(node, tx, commit, cx);
     }
     let round = node.volatile.own.rounds.get_or_insert_with(tx, Round::default);
     let next = NodeId(round.leader.0 + 1);
@@ -188,7 +189,7 @@ fn take_over(node: &mut This<'_>, tx: Tx, cx: &mut Cx<'_>) {
 /// that it has no record of was never pre-committed, so it was aborted.
 pub fn recover(node: &mut This<'_>, cx: &mut Cx<'_>) {
     cx.rule("recover");
-    let open: Vec<Tx> = bank::in_doubt(&node.volatile.transfers).collect();
+    let open: Vec<Tx> = rules::in_doubt(&node.volatile.transfers).collect();
     for tx in open {
         node.volatile.own.rounds.insert(tx, Round { is_recovering: true, ..Round::default() });
         ask_around(tx, cx);
@@ -213,7 +214,7 @@ fn handle_ask(node: &mut This<'_>, from: NodeId, tx: Tx, cx: &mut Cx<'_>) {
     {
         cx.rule("end a total failure");
         cx.say(|| "All were down, and all are in doubt: nobody has committed.".to_owned());
-        bank::decide(node, tx, false, cx);
+        rules::decide(node, tx, false, cx);
         return cx.broadcast(Message::Abort(tx));
     }
     answer(node, from, tx, cx);
@@ -227,9 +228,9 @@ fn answer(node: &mut This<'_>, from: NodeId, tx: Tx, cx: &mut Cx<'_>) {
         Some(State::Working) if cx.me() == COORDINATOR => {}
         Some(State::Committed) => cx.send(from, Message::Commit(tx)),
         Some(State::Aborted | State::Working) | None => {
-            bank::decide(node, tx, false, cx);
+            rules::decide(node, tx, false, cx);
             // Others will rely on this, so it must not be forgotten.
-            bank::force(node, tx, Record::Abort, cx);
+            rules::force(node, tx, Record::Abort, cx);
             cx.send(from, Message::Abort(tx));
         }
     }

@@ -11,18 +11,21 @@
 //!             Ack ◀─                    once all have come, the coordinator may forget
 //! ```
 
-mod free_play;
 mod message;
+mod params;
 mod rules;
+mod show {
+    pub mod free_play;
+}
+mod spec;
 
-use super::atomic::free_play::undecided;
-use super::atomic::{Atomic, COORDINATOR, Commit, Cx, This, Tx, params, promises, show, wait};
-use super::joined;
+use super::atomic::show::free_play::undecided;
+use super::atomic::{Atomic, COORDINATOR, Commit, Cx, This, Tx, wait};
 use engine::sim::free_play::FreePlay;
 use engine::sim::sorted::SortedMap;
-use engine::sim::tuning::SIZE;
-use engine::sim::{Assumption, Cluster, Fact, NodeId, ParamSpec, Status, Tuning, World, params};
+use engine::sim::{Assumption, Cluster, Fact, NodeId, ParamSpec, Status, Tuning, World};
 use message::Message;
+use show::free_play;
 
 /// The protocol's own part.
 pub struct TwoPhase;
@@ -35,65 +38,16 @@ pub struct Coordinator {
     pub answers: SortedMap<Tx, Vec<NodeId>>,
 }
 
-params! {
-    ..params::PARAMS;
-
-    /// A bank that has voted yes keeps the account locked until it knows the outcome. Without this
-    /// rule it aborts when it loses patience.
-    pub WAIT_FOR_OUTCOME = wait_for_outcome("After a yes, wait for the outcome"):
-        rule protects params::AGREEMENT;
-
-    /// The coordinator presumes a transfer aborted if it has no record of it. Without this rule it
-    /// forgets commits at once, and then denies them.
-    pub REMEMBER = remember("Remember a commit until all have acknowledged it"):
-        rule protects params::AGREEMENT;
-
-    /// A bank that waits for the outcome asks the other banks too, not only the coordinator.
-    pub ASK_BANKS = ask_banks("Banks ask each other"): toggle, default on;
-}
-
-const TUNING: Tuning = Tuning::new(&[SIZE, "refuses", "patience_ms"])
-    .counting("participant", "participants", 1)
-    .with_live(&["patience_ms", "ask_banks"])
-    .with_fit(params::fit);
-
-const FACTS: [Fact<Atomic<TwoPhase>>; 17] = joined(&[
-    &show::facts(),
-    &[
-        Fact::milestone(
-            "blocked",
-            "No running bank can say what became of {tx}. Accounts that stay locked: {locked}.",
-            message::blocked,
-        ),
-        Fact::detail("asked-around", "Node {node} asks what became of {tx}.", message::asked),
-        Fact::detail(
-            "told-nothing",
-            "Node {other} can't tell node {node} what became of {tx}.",
-            message::told_nothing,
-        ),
-        Fact::milestone(
-            "told-by-a-bank",
-            "Node {node} learns from node {other}, and not from the coordinator, what became of {tx}.",
-            message::told_by_a_bank,
-        ),
-        Fact::detail(
-            "still-blocked",
-            "The banks ask about {tx} in vain, and {accounts} can't be unlocked.",
-            message::still_blocked,
-        ),
-    ],
-]);
-
 impl Commit for TwoPhase {
     type Disk = ();
     type Memory = Coordinator;
     type Message = Message;
 
     const NAME: &'static str = "Two-phase commit";
-    const PARAMS: &'static [ParamSpec] = PARAMS;
-    const TUNING: Tuning = TUNING;
-    const FACTS: &'static [Fact<Atomic<Self>>] = &FACTS;
-    const ASSUMPTIONS: &'static [Assumption] = &[promises::DISKS, promises::TIMERS_FIT];
+    const PARAMS: &'static [ParamSpec] = params::PARAMS;
+    const TUNING: Tuning = params::TUNING;
+    const FACTS: &'static [Fact<Atomic<Self>>] = &spec::FACTS;
+    const ASSUMPTIONS: &'static [Assumption] = spec::ASSUMPTIONS;
     const FREE_PLAY: FreePlay<Atomic<Self>> =
         FreePlay::new(free_play::consequence, free_play::next_work);
     const TIMEOUTS: u64 = 8;

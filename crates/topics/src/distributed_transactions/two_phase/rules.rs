@@ -1,12 +1,13 @@
 //! The rules, one function each.
 
+use super::TwoPhase;
 use super::message::Message;
-use super::{ASK_BANKS, REMEMBER, TwoPhase, WAIT_FOR_OUTCOME};
+use super::params::{ASK_BANKS, REMEMBER, WAIT_FOR_OUTCOME};
 use crate::common::votes;
 use crate::distributed_transactions::atomic::log::Record;
 use crate::distributed_transactions::atomic::params::ALL_VOTES;
 use crate::distributed_transactions::atomic::{
-    self, COORDINATOR, Patience, State, Tx, bank, banks, wait,
+    self, COORDINATOR, Patience, State, Tx, banks, rules, wait,
 };
 use engine::sim::NodeId;
 
@@ -15,7 +16,7 @@ type This<'a> = atomic::This<'a, TwoPhase>;
 
 pub fn on_message(node: &mut This<'_>, from: NodeId, message: Message, cx: &mut Cx<'_>) {
     match message {
-        Message::Prepare { tx, change } => bank::prepare(node, tx, change, cx),
+        Message::Prepare { tx, change } => rules::prepare(node, tx, change, cx),
         Message::Yes(tx) => handle_yes(node, from, tx, cx),
         Message::No(tx) => abort(node, tx, cx),
         Message::Commit(tx) => learn_commit(node, tx, cx),
@@ -48,7 +49,7 @@ fn count(node: &mut This<'_>, tx: Tx, from: NodeId) -> usize {
 /// The decision is the record in the coordinator's log. Only then may anybody hear of it.
 fn commit(node: &mut This<'_>, tx: Tx, cx: &mut Cx<'_>) {
     cx.rule("decide");
-    bank::decide(node, tx, true, cx);
+    rules::decide(node, tx, true, cx);
     cx.say(|| format!("I write to my log that {tx} is committed. That is the decision."));
     node.volatile.own.answers.insert(tx, Vec::new());
     send_commit(node, tx, cx);
@@ -74,7 +75,7 @@ fn abort(node: &mut This<'_>, tx: Tx, cx: &mut Cx<'_>) {
     }
     cx.rule("decide");
     node.volatile.own.answers.remove(&tx);
-    bank::decide(node, tx, false, cx);
+    rules::decide(node, tx, false, cx);
     cx.say(|| format!("{tx} is aborted. I tell the banks, and forget it."));
     for bank in banks(cx.nodes()) {
         cx.send(bank, Message::Abort(tx));
@@ -85,7 +86,7 @@ fn abort(node: &mut This<'_>, tx: Tx, cx: &mut Cx<'_>) {
 /// is on its disk.
 fn learn_commit(node: &mut This<'_>, tx: Tx, cx: &mut Cx<'_>) {
     cx.rule("learn the outcome");
-    bank::learn(node, tx, true, cx);
+    rules::learn(node, tx, true, cx);
     if node.volatile.state(tx) == Some(State::Committed) {
         cx.send(COORDINATOR, Message::Ack(tx));
     }
@@ -94,7 +95,7 @@ fn learn_commit(node: &mut This<'_>, tx: Tx, cx: &mut Cx<'_>) {
 /// A bank learns that the transfer is aborted. Nobody waits to hear that it has.
 fn learn_abort(node: &mut This<'_>, tx: Tx, cx: &mut Cx<'_>) {
     cx.rule("learn the outcome");
-    bank::learn(node, tx, false, cx);
+    rules::learn(node, tx, false, cx);
 }
 
 fn handle_ack(node: &mut This<'_>, from: NodeId, tx: Tx, cx: &mut Cx<'_>) {
@@ -108,7 +109,7 @@ fn handle_ack(node: &mut This<'_>, from: NodeId, tx: Tx, cx: &mut Cx<'_>) {
 fn forget(node: &mut This<'_>, tx: Tx, cx: &mut Cx<'_>) {
     cx.rule("forget");
     node.volatile.own.answers.remove(&tx);
-    bank::write(node, tx, Record::End);
+    rules::write(node, tx, Record::End);
     cx.cancel_timer(Patience(tx));
 }
 
@@ -123,7 +124,7 @@ pub fn on_patience(node: &mut This<'_>, tx: Tx, cx: &mut Cx<'_>) {
         Some(State::Committed) => send_commit(node, tx, cx),
         Some(State::Uncertain) if !cx.on(WAIT_FOR_OUTCOME) => {
             cx.say(|| format!("I stop waiting for the outcome of {tx}. I abort it."));
-            bank::decide(node, tx, false, cx);
+            rules::decide(node, tx, false, cx);
         }
         Some(State::Uncertain) => ask_around(tx, cx),
         _ => {}
@@ -163,9 +164,9 @@ fn answer(node: &mut This<'_>, from: NodeId, tx: Tx, cx: &mut Cx<'_>) {
         Some(State::Committed) => cx.send(from, Message::Commit(tx)),
         Some(State::Aborted | State::Working) | None => {
             cx.say(|| format!("I have not voted yes on {tx}, so it is aborted."));
-            bank::decide(node, tx, false, cx);
+            rules::decide(node, tx, false, cx);
             // Others will rely on this, so it must not be forgotten.
-            bank::force(node, tx, Record::Abort, cx);
+            rules::force(node, tx, Record::Abort, cx);
             cx.send(from, Message::Abort(tx));
         }
     }
@@ -176,7 +177,7 @@ fn answer(node: &mut This<'_>, from: NodeId, tx: Tx, cx: &mut Cx<'_>) {
 pub fn recover(node: &mut This<'_>, cx: &mut Cx<'_>) {
     cx.rule("recover");
     if cx.me() != COORDINATOR {
-        let open: Vec<Tx> = bank::in_doubt(&node.volatile.transfers).collect();
+        let open: Vec<Tx> = rules::in_doubt(&node.volatile.transfers).collect();
         for tx in open {
             ask_around(tx, cx);
         }

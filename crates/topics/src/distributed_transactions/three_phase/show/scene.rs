@@ -1,9 +1,9 @@
 //! The banks that have confirmed the pre-commit to the coordinator.
 
-use super::ThreePhase;
-use super::message::Message;
 use crate::common::scene::{arrived, places};
 use crate::distributed_transactions::atomic::{Atomic, COORDINATOR, Tx, banks};
+use crate::distributed_transactions::three_phase::ThreePhase;
+use crate::distributed_transactions::three_phase::message::Message;
 use engine::sim::scene::{Piece, Slots};
 use engine::sim::{Cluster, NodeId, Tone, Trace};
 

@@ -1,15 +1,16 @@
 //! What a fault does to a transfer: it aborts, blocks, or ends late.
 
-use super::message::Message;
-use super::{ASK_BANKS, TwoPhase};
 use crate::common::absence::{absent, lost_anyway, named, repaired};
-use crate::distributed_transactions::atomic::bank::in_doubt;
-use crate::distributed_transactions::atomic::free_play::{
+use crate::distributed_transactions::atomic::params::HOLD_LOCKS;
+use crate::distributed_transactions::atomic::rules::in_doubt;
+use crate::distributed_transactions::atomic::show::free_play::{
     another_transfer, decided_before_crash, no_coordinator, reaches, vetoed, without_a_rule,
 };
-use crate::distributed_transactions::atomic::params::HOLD_LOCKS;
-use crate::distributed_transactions::atomic::past::Past;
+use crate::distributed_transactions::atomic::spec::past::Past;
 use crate::distributed_transactions::atomic::{Atomic, COORDINATOR, State, Tx, banks};
+use crate::distributed_transactions::two_phase::TwoPhase;
+use crate::distributed_transactions::two_phase::message::Message;
+use crate::distributed_transactions::two_phase::params::ASK_BANKS;
 use engine::sim::free_play::{Aftermath, Fault, Work};
 use engine::sim::{Choice, Cluster, NodeId};
 

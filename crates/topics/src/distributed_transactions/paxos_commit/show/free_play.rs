@@ -1,13 +1,14 @@
 //! What a fault does to a transfer: a node that reaches most acceptors can end it.
 
-use super::message::Message;
-use super::{ADOPT, MAJORITY, PaxosCommit, failures};
 use crate::common::absence::{absent, lost_anyway, present, repaired};
-use crate::distributed_transactions::atomic::free_play::{
+use crate::distributed_transactions::atomic::show::free_play::{
     decided_before_crash, fired_for, keeps_the_rules, no_coordinator, settled, undecided, vetoed,
     without_a_rule,
 };
 use crate::distributed_transactions::atomic::{Atomic, COORDINATOR, State, Tx, banks};
+use crate::distributed_transactions::paxos_commit::message::Message;
+use crate::distributed_transactions::paxos_commit::params::{ADOPT, MAJORITY};
+use crate::distributed_transactions::paxos_commit::{PaxosCommit, failures};
 use engine::sim::free_play::{Aftermath, Fault};
 use engine::sim::{Cluster, Messages, NodeId};
 

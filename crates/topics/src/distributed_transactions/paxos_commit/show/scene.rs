@@ -1,9 +1,9 @@
 //! The acceptors that have stored every yes of ballot 0, as far as the coordinator knows.
 
-use super::message::Message;
-use super::{PaxosCommit, failures};
 use crate::common::scene::{arrived, tally};
 use crate::distributed_transactions::atomic::{Atomic, COORDINATOR, Tx, banks};
+use crate::distributed_transactions::paxos_commit::message::Message;
+use crate::distributed_transactions::paxos_commit::{PaxosCommit, failures};
 use engine::sim::scene::{Piece, Slots};
 use engine::sim::{Cluster, NodeId, Tone, Trace};
 

@@ -1,13 +1,14 @@
 //! What a fault does to a transfer: who ends it, on what evidence, and whether all agree.
 
-use super::message::Message;
-use super::{ALIGN, ThreePhase, each_decides_alone};
 use crate::common::absence::{absent, lost_anyway, named, repaired};
-use crate::distributed_transactions::atomic::free_play::{
+use crate::distributed_transactions::atomic::show::free_play::{
     decided_before_crash, fired_for, keeps_the_rules, no_coordinator, reaches, settled, vetoed,
     without_a_rule,
 };
 use crate::distributed_transactions::atomic::{Atomic, COORDINATOR, State, Tx, banks};
+use crate::distributed_transactions::three_phase::message::Message;
+use crate::distributed_transactions::three_phase::params::ALIGN;
+use crate::distributed_transactions::three_phase::{ThreePhase, each_decides_alone};
 use engine::sim::free_play::Aftermath;
 use engine::sim::{Cluster, NodeId};
 

@@ -1,10 +1,10 @@
 //! The money at each bank as coins, and at the starter the steps of its last saga.
 
-use super::past::Past;
-use super::show::abandoned;
-use super::{FIRST, Phase, STARTER, Saga, StepState};
 use crate::common::scene::asking;
 use crate::distributed_transactions::atomic::banks;
+use crate::distributed_transactions::saga::spec::abandoned;
+use crate::distributed_transactions::saga::spec::past::Past;
+use crate::distributed_transactions::saga::{FIRST, Phase, STARTER, Saga, StepState};
 use engine::sim::scene::{Fill, Knob, Piece, Pile, Scene, Seat, Slots};
 use engine::sim::{Cluster, NodeId, Outcome, Tone};
 

@@ -1,7 +1,7 @@
 //! Who has ever voted yes, committed, and aborted. No node knows this, and a crash takes none of it.
 
-use super::promises::IN_LINE_MAX;
-use super::{Atomic, Commit, State, Tx, banks};
+use super::IN_LINE_MAX;
+use crate::distributed_transactions::atomic::{Atomic, Commit, State, Tx, banks};
 use engine::sim::sorted::SortedMap;
 use engine::sim::{Broken, NodeId, Transition};
 

@@ -1,8 +1,8 @@
 //! What a bank does in a saga, with or without an orchestrator: its step, and the compensation. Each is one local
 //! transaction, and changes nothing if it comes again.
 
-use super::params::{ONCE, REFUSES, TOMBSTONE};
-use super::{Cx, Id, Step, StepState, This};
+use crate::distributed_transactions::saga::params::{ONCE, REFUSES, TOMBSTONE};
+use crate::distributed_transactions::saga::{Cx, Id, Step, StepState, This};
 
 /// What came of it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

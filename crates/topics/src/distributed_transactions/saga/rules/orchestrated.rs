@@ -1,11 +1,11 @@
 //! A saga with an orchestrator. It tells each bank in turn what to do, and writes down how far it is before
 //! it goes on.
 
-use super::message::Message;
-use super::params::{LOG, PATIENCE, TRIES};
 use super::steps::{self, Result};
-use super::{Cx, FIRST, Id, Patience, Phase, This, end, set_phase};
 use crate::distributed_transactions::atomic::change;
+use crate::distributed_transactions::saga::message::Message;
+use crate::distributed_transactions::saga::params::{LOG, PATIENCE, TRIES};
+use crate::distributed_transactions::saga::{Cx, FIRST, Id, Patience, Phase, This, end, set_phase};
 use engine::sim::NodeId;
 
 /// Asks the bank whose turn it is.

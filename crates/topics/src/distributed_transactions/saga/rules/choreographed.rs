@@ -1,11 +1,11 @@
 //! A saga without an orchestrator. Each bank does its step when it hears that the one before has done its
 //! own, and tells the next. No node knows how far the saga is.
 
-use super::message::Message;
-use super::params::{OUTBOX, PATIENCE};
 use super::steps::{self, Result};
-use super::{Cx, FIRST, Id, Patience, STARTER, This, end};
 use crate::distributed_transactions::atomic::change;
+use crate::distributed_transactions::saga::message::Message;
+use crate::distributed_transactions::saga::params::{OUTBOX, PATIENCE};
+use crate::distributed_transactions::saga::{Cx, FIRST, Id, Patience, STARTER, This, end};
 use engine::sim::NodeId;
 
 /// Puts an event into the outbox, in the same local transaction as the step that it tells of, and sends it.

@@ -1,13 +1,13 @@
 //! What a fault does to a saga: a step is asked for again, compensated, or left half done.
 
-use super::message::Message;
-use super::params::LOG;
-use super::past::Past;
-use super::show::abandoned;
-use super::{Id, Phase, STARTER, Saga, StepState};
 use crate::common::absence::{absent, lost_anyway, repaired};
-use crate::distributed_transactions::atomic::free_play::another_transfer;
+use crate::distributed_transactions::atomic::show::free_play::another_transfer;
 use crate::distributed_transactions::atomic::{banks, change};
+use crate::distributed_transactions::saga::message::Message;
+use crate::distributed_transactions::saga::params::LOG;
+use crate::distributed_transactions::saga::spec::abandoned;
+use crate::distributed_transactions::saga::spec::past::Past;
+use crate::distributed_transactions::saga::{Id, Phase, STARTER, Saga, StepState};
 use engine::sim::free_play::{Aftermath, Fault, Work};
 use engine::sim::{Choice, Cluster, Messages};
 

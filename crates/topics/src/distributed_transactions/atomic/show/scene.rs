@@ -1,11 +1,11 @@
 //! The votes that the coordinator or an acceptor has collected, and at each bank its lock and who waits for it.
 
-use super::account::Waiting;
-use super::log::Record;
-use super::past::Past;
-use super::{Atomic, COORDINATOR, Commit, Tx, Volatile, banks};
 use crate::common::scene::{arrived, asking, crashing, places, row, sent};
 use crate::common::text::ms_or_seconds;
+use crate::distributed_transactions::atomic::account::Waiting;
+use crate::distributed_transactions::atomic::log::Record;
+use crate::distributed_transactions::atomic::spec::past::Past;
+use crate::distributed_transactions::atomic::{Atomic, COORDINATOR, Commit, Tx, Volatile, banks};
 use engine::sim::scene::{Fill, Knob, Look, Piece, Scene, Seat, Slots, Symbol};
 use engine::sim::{Cluster, NodeId, Tone, Trace};
 

@@ -1,211 +1,24 @@
-//! What every atomic commit shows: who stands where, whose account is locked and who waits for it, what the
-//! logs say, and the facts about all that. Knows no protocol.
+//! What every atomic commit shows: who stands where, whose account is locked and who waits for it, and what
+//! the logs say. Knows no protocol.
+
+pub mod free_play;
+mod scene;
 
 use super::account::{Account, Waiting};
 use super::log::Entry;
-use super::params::AGREEMENT;
-use super::past::Past;
+use super::spec::past::Past;
+use super::spec::{self, changed};
 use super::{
-    Atomic, COORDINATOR, Commit, Patience, Stable, State, Transfer, Tx, Volatile, bank, banks,
-    promises,
+    Atomic, COORDINATOR, Commit, Patience, Stable, State, Transfer, Tx, Volatile, banks, rules,
 };
 use crate::distributed_transactions::price;
 use engine::sim::free_play::FreePlay;
 use engine::sim::scene::{Scene, Seats, Staging};
 use engine::sim::{
-    Acted, Actor, Assumption, Bindings, Broken, Cast, Cell, Choice, Cluster, EventMark, Exhibit,
-    Fact, Figure, Invariant, Layout, Ledger, LedgerRow, Liveness, Machine, MachineState, NodeId,
-    NodeView, Observation, Observe, Outcome, Params, Role, RoleKind, Status, Tone, Trace,
-    Transition, Tuning, list,
+    Actor, Assumption, Cast, Cell, Cluster, EventMark, Exhibit, Fact, Figure, Invariant, Layout,
+    Ledger, LedgerRow, Liveness, Machine, MachineState, NodeId, NodeView, Observation, Observe,
+    Params, Role, RoleKind, Shape, Status, Tone, Trace, Transition, Tuning, list,
 };
-
-type Seen<'a, C> = Observation<'a, Atomic<C>>;
-
-/// The words of a request for a vote.
-pub fn prepare_words(tx: Tx, change: i32) -> String {
-    let (verb, amount) = (if change < 0 { "take" } else { "add" }, change.abs());
-    format!("Prepare {tx}: can you {verb} {amount}?")
-}
-
-/// Whether a message from one node gets through to another.
-pub fn hears<C: Commit>(cluster: &Cluster<'_, Atomic<C>>, from: NodeId, to: NodeId) -> bool {
-    let world = cluster.world();
-    let group = |node: NodeId| world.groups().get(node.index());
-    !world.is_cut(from, to) && group(from) == group(to)
-}
-
-/// The acting node, and the first transfer of which such a change was made by this step.
-fn changed<C: Commit>(
-    seen: &Seen<'_, C>,
-    wanted: impl Fn(Option<State>, State) -> bool,
-) -> Option<(NodeId, Tx)> {
-    let Acted { node, before, after } = seen.acted()?;
-    let (was, is) = (before.volatile.as_ref()?, after.volatile.as_ref()?);
-    let mut all = is.transfers.iter();
-    let (tx, _) = all.find(|(tx, transfer)| {
-        let before = was.state(**tx);
-        before != Some(transfer.state) && wanted(before, transfer.state)
-    })?;
-    Some((node, *tx))
-}
-
-/// The node that came to such a state in this step, and the transfer.
-pub fn came_to<C: Commit>(seen: &Seen<'_, C>, state: State) -> Option<Bindings> {
-    let (node, tx) = changed(seen, |_, after| after == state)?;
-    Some(Bindings::node(node).with("tx", tx))
-}
-
-/// The node that learned or made an outcome in this step, and the transfer.
-pub fn decided<C: Commit>(seen: &Seen<'_, C>) -> Option<(NodeId, Tx)> {
-    changed(seen, |_, after| after.is_decided())
-}
-
-/// A transfer was committed, or aborted, for the first time anywhere in this step.
-fn first<C: Commit>(seen: &Seen<'_, C>, state: State) -> Option<Bindings> {
-    let (node, tx) = changed(seen, |_, after| after == state)?;
-    let past = seen.ghost();
-    let count = if state == State::Committed {
-        past.committed(tx).count()
-    } else {
-        past.aborted(tx).count()
-    };
-    (count == 1).then(|| Bindings::node(node).with("tx", tx))
-}
-
-/// All banks are uncertain: nobody but the coordinator can decide.
-fn all_uncertain<C: Commit>(seen: &Seen<'_, C>) -> Option<Bindings> {
-    let (_, tx) = changed(seen, |_, after| after == State::Uncertain)?;
-    let is_uncertain =
-        |bank| seen.memory(bank).and_then(|memory| memory.state(tx)) == Some(State::Uncertain);
-    banks(seen.nodes())
-        .all(is_uncertain)
-        .then(|| Bindings::nodes(banks(seen.nodes())).with("tx", tx))
-}
-
-/// The last bank that is up has learned the outcome in this step.
-fn over<C: Commit>(seen: &Seen<'_, C>) -> Option<Bindings> {
-    let (node, tx) = decided(seen)?;
-    let outcome = seen.memory(node)?.state(tx)?;
-    let is_there = |bank| seen.memory(bank).is_none_or(|memory| memory.state(tx) == Some(outcome));
-    let logs = seen.ids().filter_map(|id| Some(&seen.disk(id)?.log));
-    let is_forced = |entry: &&Entry| entry.tx == tx && entry.is_forced;
-    let writes = logs.flatten().filter(is_forced).count();
-    (node != COORDINATOR && banks(seen.nodes()).all(is_there)).then(|| {
-        let about = Bindings::nodes(banks(seen.nodes())).with("tx", tx);
-        about.with("outcome", outcome.words()).with("writes", writes)
-    })
-}
-
-/// One node has committed what another has aborted.
-fn two_outcomes<C: Commit>(seen: &Seen<'_, C>) -> Option<Bindings> {
-    let past = seen.ghost();
-    let tx = past.conflict()?;
-    let (node, other) = (past.committed(tx).next()?, past.aborted(tx).next()?);
-    Some(Bindings::nodes([node, other]).with("node", node).with("other", other).with("tx", tx))
-}
-
-/// A transfer came to an account that is locked for another, in this step.
-fn transfer_waits<C: Commit>(seen: &Seen<'_, C>) -> Option<Bindings> {
-    waits(seen, |waiting| matches!(waiting, Waiting::Transfer(_)))
-}
-
-/// A client asked for a balance that nobody can tell, in this step.
-fn read_waits<C: Commit>(seen: &Seen<'_, C>) -> Option<Bindings> {
-    waits(seen, |waiting| matches!(waiting, Waiting::Reader(_)))
-}
-
-fn waits<C: Commit>(seen: &Seen<'_, C>, wanted: fn(&Waiting) -> bool) -> Option<Bindings> {
-    let Acted { node, before, after } = seen.acted()?;
-    let (was, is) = (&before.volatile.as_ref()?.account, &after.volatile.as_ref()?.account);
-    let last = is.queue.last().filter(|last| wanted(last) && !was.queue.contains(last))?;
-    let about = Bindings::node(node).with("holder", is.holder?);
-    Some(match last {
-        Waiting::Transfer(tx) => about.with("tx", tx),
-        Waiting::Reader(_) => about,
-    })
-}
-
-/// A bank told a client its balance in this step.
-fn balance_read<C: Commit>(seen: &Seen<'_, C>) -> Option<Bindings> {
-    let node = seen.actor()?;
-    let is_now = |time_us: u64| time_us == seen.time_us();
-    let answered = seen.operations().iter().rev().find(|operation| {
-        operation.node == node && operation.done.as_ref().is_some_and(|(at, _)| is_now(*at))
-    })?;
-    match answered.done {
-        Some((_, Outcome::Done(balance))) if node != COORDINATOR => {
-            Some(Bindings::node(node).with("balance", balance))
-        }
-        _ => None,
-    }
-}
-
-/// The coordinator crashed in this step, and left banks in doubt.
-fn coordinator_crashed<C: Commit>(seen: &Seen<'_, C>) -> Option<Bindings> {
-    let is_open = |(_, _, memory): &(NodeId, _, &Volatile<C::Memory>)| {
-        bank::in_doubt(&memory.transfers).next().is_some()
-    };
-    let open = seen.up().filter(is_open).count();
-    (matches!(seen.step().choice, Choice::Crash(COORDINATOR)) && open > 0)
-        .then(|| Bindings::node(COORDINATOR).with("open", open))
-}
-
-/// The facts of every protocol.
-pub const fn facts<C: Commit>() -> [Fact<Atomic<C>>; 12] {
-    [
-        Fact::detail("transfer-started", "Node {node} begins {tx}.", |seen| {
-            let (node, tx) = changed(seen, |before, _| before.is_none())?;
-            (node == COORDINATOR).then(|| Bindings::node(node).with("tx", tx))
-        }),
-        Fact::detail("voted-yes", "Node {node} votes yes on {tx}.", |seen| {
-            let (node, tx) = changed(seen, |before, after| {
-                before != Some(State::Precommitted) && after == State::Uncertain
-            })?;
-            Some(Bindings::node(node).with("tx", tx))
-        }),
-        Fact::milestone(
-            "all-uncertain",
-            "All banks have voted yes on {tx}, and none of them knows the outcome.",
-            all_uncertain,
-        ),
-        Fact::milestone("transfer-committed", "Node {node} is the first to commit {tx}.", |seen| {
-            first(seen, State::Committed)
-        }),
-        Fact::milestone("transfer-aborted", "Node {node} is the first to abort {tx}.", |seen| {
-            first(seen, State::Aborted)
-        }),
-        Fact::milestone("transfer-over", "{tx} is {outcome} at all banks that are up.", over),
-        Fact::milestone(
-            "two-outcomes",
-            "Node {node} has committed {tx}, and node {other} has aborted it.",
-            two_outcomes,
-        ),
-        Fact::detail(
-            "transfer-waits",
-            "{tx} waits at node {node}: the account is locked for {holder}.",
-            transfer_waits,
-        ),
-        Fact::milestone(
-            "read-waits",
-            "Node {node} can't tell its balance: the account is locked for {holder}.",
-            read_waits,
-        ),
-        Fact::detail(
-            "balance-read",
-            "Node {node} says that its balance is {balance}.",
-            balance_read,
-        ),
-        Fact::milestone(
-            "coordinator-crashed",
-            "The coordinator crashes. Uncertain banks: {open}.",
-            coordinator_crashed,
-        ),
-        Fact::detail("recovered", "Node {node} is back, and has read its log.", |seen| {
-            let node = seen.started()?;
-            (!seen.disk(node)?.log.is_empty()).then(|| Bindings::node(node))
-        }),
-    ]
-}
 
 /// The transfer that a node is busy with, or was last.
 fn latest<M>(memory: &Volatile<M>) -> Option<(Tx, Transfer)> {
@@ -234,35 +47,12 @@ fn glyph(state: State) -> &'static str {
     }
 }
 
-fn no_overdraft<C: Commit>(cluster: &Cluster<'_, Atomic<C>>) -> Result<(), Broken> {
-    let overdrawn = cluster.up().find(|(_, _, memory)| memory.account.balance < 0);
-    let Some((node, _, memory)) = overdrawn else { return Ok(()) };
-    let says = format!("The account at node {node} is at {}.", memory.account.balance);
-    Err(Broken { nodes: vec![node], says })
-}
-
 impl<C: Commit> Observe for Atomic<C> {
     const TUNING: Tuning = C::TUNING;
-    const INVARIANTS: &'static [Invariant<Self>] = &[
-        Invariant {
-            name: AGREEMENT,
-            sentence: "No transfer is both committed and aborted.",
-            check: |_, past| past.agreement(),
-        },
-        Invariant {
-            name: "all-voted-yes",
-            sentence: "A transfer is committed only if all banks have voted yes.",
-            check: |cluster, past| past.all_voted_yes(cluster.nodes()),
-        },
-        Invariant {
-            name: "no-overdraft",
-            sentence: "No bank pays out more than there is in its account.",
-            check: |cluster, _| no_overdraft(cluster),
-        },
-    ];
+    const INVARIANTS: &'static [Invariant<Self>] = &spec::invariants();
     const FREE_PLAY: Option<FreePlay<Self>> = Some(C::FREE_PLAY);
     const ASSUMPTIONS: &'static [Assumption] = C::ASSUMPTIONS;
-    const LIVENESS: &'static [Liveness] = &[promises::progress::<C>()];
+    const LIVENESS: &'static [Liveness] = &[spec::progress::<C>()];
     const FACTS: &'static [Fact<Self>] = C::FACTS;
 
     fn observe(past: &mut Past, seen: &Transition<'_, Self>) {
@@ -270,7 +60,7 @@ impl<C: Commit> Observe for Atomic<C> {
     }
 
     fn layout(nodes: u16, _: &Params) -> Layout {
-        super::layout(nodes)
+        layout(nodes)
     }
 
     fn cast(_: u16, _: &Params) -> Cast {
@@ -340,7 +130,7 @@ impl<C: Commit> Observe for Atomic<C> {
         trace: &Trace,
         now_us: u64,
     ) -> Scene {
-        super::scene::scene(cluster, ghost, trace, now_us)
+        scene::scene(cluster, ghost, trace, now_us)
     }
     fn exhibits(cluster: &Cluster<'_, Self>, _: &Past, _: &Trace) -> Vec<Exhibit> {
         vec![
@@ -372,7 +162,7 @@ fn account_view(view: NodeView, account: &Account) -> NodeView {
 
 /// What a node says of a transfer; what its log says, if it is down.
 fn stands<C: Commit>(cluster: &Cluster<'_, Atomic<C>>, node: NodeId, tx: Tx) -> State {
-    let of_log = || bank::replay(&cluster.disk(node)?.log).get(&tx).map(|transfer| transfer.state);
+    let of_log = || rules::replay(&cluster.disk(node)?.log).get(&tx).map(|transfer| transfer.state);
     cluster.memory(node).map_or_else(of_log, |memory| memory.state(tx)).unwrap_or_default()
 }
 
@@ -427,7 +217,7 @@ fn accounts<C: Commit>(cluster: &Cluster<'_, Atomic<C>>) -> Ledger {
         Some(memory) => memory.account.balance,
         None => cluster
             .disk(node)
-            .map_or(0, |disk| bank::balance(disk.opening, &bank::replay(&disk.log))),
+            .map_or(0, |disk| rules::balance(disk.opening, &rules::replay(&disk.log))),
     };
     let row = |node: NodeId| {
         let balance = Cell::new(balance(node)).hint(format!("the balance at node {node}"));
@@ -487,4 +277,10 @@ fn logs<C: Commit>(cluster: &Cluster<'_, Atomic<C>>) -> Ledger {
         "What each node has logged, newest last. Solid: on disk before the node went on. Dashed: not on disk yet, so a crash loses it.",
     )
     .rows(cluster.ids().map(row))
+}
+
+/// The coordinator at the top, and the banks below it from left to right.
+pub fn layout(nodes: u16) -> Layout {
+    let clockwise = [COORDINATOR].into_iter().chain((1..nodes).rev().map(NodeId));
+    Layout { shape: Shape::Ring(clockwise.collect()), linked: None }
 }

@@ -1,9 +1,11 @@
 //! What the answers to faults have in common, whatever the protocol.
 
-use super::params::{ALL_VOTES, AMOUNT, FORCE, HOLD_LOCKS, PATIENCE};
-use super::past::Past;
-use super::{Atomic, COORDINATOR, Commit, State, Tx};
 use crate::common::absence::{absent, lost_anyway, repaired};
+use crate::distributed_transactions::atomic::params::{
+    ALL_VOTES, AMOUNT, FORCE, HOLD_LOCKS, PATIENCE,
+};
+use crate::distributed_transactions::atomic::spec::past::Past;
+use crate::distributed_transactions::atomic::{Atomic, COORDINATOR, Commit, State, Tx};
 use engine::sim::free_play::{Aftermath, Ask, Work};
 use engine::sim::{Bindings, Cluster, NodeId};
 

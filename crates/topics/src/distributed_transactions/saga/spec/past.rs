@@ -1,8 +1,8 @@
 //! What each saga has really done to the accounts, and how it ended. No node's records are trusted.
 
-use super::message::Message;
-use super::{Id, Phase, STARTER, Saga};
 use crate::distributed_transactions::atomic::{account, banks, change};
+use crate::distributed_transactions::saga::message::Message;
+use crate::distributed_transactions::saga::{Id, Phase, STARTER, Saga};
 use engine::sim::sorted::{SortedMap, SortedSet};
 use engine::sim::{Broken, Choice, NodeId, Transition};
 
