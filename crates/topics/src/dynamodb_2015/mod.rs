@@ -11,12 +11,11 @@
 //! Node 0 is the service, the others are storage servers. All numbers are this playground's.
 
 mod params;
-mod promises;
 mod rules;
-mod scene;
 mod show;
+mod spec;
 
-use super::{Entry, Topic};
+use crate::{Entry, Topic};
 use engine::sim::{
     CommandId, Conditions, Context, Env, Erased, ExhibitKind, Latency, Messages, Node, NodeId,
     ParamSpec, Params, Protocol, Timers,
@@ -130,7 +129,7 @@ impl Protocol for Renewal {
     type Message = Message;
     type Timer = Timer;
     type Command = Command;
-    type Ghost = promises::Answers;
+    type Ghost = spec::Answers;
 
     const PARAMS: &'static [ParamSpec] = params::PARAMS;
 

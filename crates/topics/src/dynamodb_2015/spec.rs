@@ -1,18 +1,21 @@
-//! What the fleet promises, under which settings, and the count of answers by which that is judged.
+//! What the fleet promises: invariants, liveness, assumptions, and facts.
 
-use super::params::{BACKOFF, PAUSED, RENEW, TIMEOUT, WORK};
-use super::{BACKOFF_US, LINE_MAX, METADATA, Message, Renewal};
+use super::params::{BACKOFF, PAUSED, RENEW, STORM, TIMEOUT, WORK};
+use super::{BACKOFF_US, LINE_MAX, METADATA, Message, Renewal, Stable, Volatile};
 use crate::common::absence::absent;
 use crate::common::sources::PLAYGROUND_LIMIT;
 use engine::sim::{
-    Assumption, Broken, Choice, Cluster, Invariant, Liveness, NodeId, Params, Transition, World,
+    Assumption, Bindings, Broken, Choice, Cluster, Fact, Invariant, Liveness, NodeId, Observation,
+    Params, Transition, World,
 };
 
 const NO_STORM: &str = "no-storm";
 /// This many late answers in a row are a storm. A fault alone leaves at most one full line of them.
-pub const STORM_ANSWERS: u32 = 24;
+const STORM_ANSWERS: u32 = 24;
 /// A message that takes longer shows that the network is still at fault.
 const SLOW_US: u64 = 40_000;
+
+type Seen<'a> = Observation<'a, Renewal>;
 
 /// What became of the answers that reached their servers.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
@@ -110,4 +113,56 @@ fn why_stuck(world: &World) -> Option<&'static str> {
         return Some("requests are paused");
     }
     (!has_headroom(world.params(), world.nodes())).then_some("the answers come too late")
+}
+
+pub const FACTS: &[Fact<Renewal>] = &[
+    Fact::detail("dropped-out", "Node {node} has no answer in time, and stops serving.", |seen| {
+        turned(seen, false).map(Bindings::node)
+    }),
+    Fact::detail("returned", "Node {node} has its answer in time, and serves again.", |seen| {
+        turned(seen, true).map(Bindings::node)
+    }),
+    Fact::milestone("all-out", "No storage server is serving.", |seen| {
+        let server = turned(seen, false)?;
+        (servers_out(seen) == usize::from(seen.nodes() - 1)).then(|| Bindings::node(server))
+    }),
+    Fact::milestone("all-back", "Every storage server is serving again.", |seen| {
+        turned(seen, true).filter(|_| servers_out(seen) == 0).map(Bindings::node)
+    }),
+    Fact::milestone(STORM, "No fault is left, yet every answer comes too late.", |seen| {
+        let is_answer = matches!(seen.delivered()?, (_, Message::Membership(_)));
+        (is_answer && seen.ghost().late_in_a_row == STORM_ANSWERS).then(|| Bindings::node(METADATA))
+    }),
+    Fact::detail("line-emptied", "With requests paused, the queue has emptied.", |seen| {
+        let is_empty = seen.changed(|_, memory| &memory.line)?.is_empty();
+        let is_idle = is_empty && seen.disk(METADATA)?.order.is_none();
+        (is_idle && seen.params().on(PAUSED)).then(|| Bindings::node(METADATA))
+    }),
+    Fact::detail("too-busy", "The metadata service is too busy to add capacity.", |seen| {
+        service_became(seen, |disk, memory| disk.order.is_some() && !memory.line.is_empty())
+    }),
+    Fact::detail("adding-capacity", "The metadata service begins to add capacity.", |seen| {
+        service_became(seen, is_resizing)
+    }),
+    Fact::milestone("capacity-added", "The metadata service is now four times as fast.", |seen| {
+        seen.changed(|disk, _| &disk.has_added_capacity)?.then(|| Bindings::node(METADATA))
+    }),
+];
+
+pub fn is_resizing(disk: &Stable, memory: &Volatile) -> bool {
+    disk.order.is_some() && memory.line.is_empty()
+}
+
+/// The service, if this step has made `is_so` true of it.
+fn service_became(seen: &Seen<'_>, is_so: fn(&Stable, &Volatile) -> bool) -> Option<Bindings> {
+    let acted = seen.acted()?;
+    let [was, is] = [&acted.before, &acted.after]
+        .map(|node| node.volatile.as_ref().is_some_and(|memory| is_so(&node.stable, memory)));
+    (is && !was).then(|| Bindings::node(METADATA))
+}
+
+/// The server that has just begun or stopped serving.
+fn turned(seen: &Seen<'_>, to_serving: bool) -> Option<NodeId> {
+    seen.changed(|_, memory| &memory.is_serving).filter(|is| **is == to_serving)?;
+    seen.actor()
 }

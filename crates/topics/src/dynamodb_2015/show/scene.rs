@@ -1,8 +1,8 @@
 //! The service's line, in which requests are marked when their servers give up, and the operator's buttons.
 
-use super::params::{ADD_CAPACITY, PAUSED};
-use super::{LINE_MAX, METADATA, Queued, Renewal};
 use crate::common::scene::{asking, latest};
+use crate::dynamodb_2015::params::{ADD_CAPACITY, PAUSED};
+use crate::dynamodb_2015::{LINE_MAX, METADATA, Queued, Renewal};
 use engine::sim::scene::{Board, Fill, Knob, Piece, Scene, Seat, Staging};
 use engine::sim::{Choice, Cluster, Tone};
 
