@@ -6,15 +6,15 @@
 //! eighth (about 1997).
 
 mod administrators;
-mod causes;
 mod courier;
 mod directory;
 mod encodings;
 mod orders;
 mod page;
+mod show;
 mod versions;
 
-use super::{Entry, Topic};
+use crate::{Entry, Topic};
 use engine::sim::{
     Broken, Cell, Conditions, Erased, Exhibit, ExhibitKind, Latency, Ledger, LedgerRow, Tone,
 };

@@ -1,8 +1,10 @@
 //! What a fault does to the connection, and to the queries that use it.
 
-use super::{APPLICATION, Administrators, DATABASE, GATEWAY, Message, Volatile};
 use crate::common::absence::{lost_anyway, repaired};
-use crate::eight_fallacies::causes::{blocked, clear, was_dropped};
+use crate::eight_fallacies::administrators::{
+    APPLICATION, Administrators, DATABASE, GATEWAY, Message, Volatile,
+};
+use crate::eight_fallacies::show::{blocked, clear, was_dropped};
 use engine::sim::free_play::{Aftermath, Fault};
 use engine::sim::{Choice, Messages, NodeId};
 

@@ -1,8 +1,9 @@
 //! What a fault does to the page that a browser is loading.
 
-use super::{LOST_US, Load, PARTS, Page, SERVER, Volatile, browser};
 use crate::common::absence::{lost_anyway, repaired};
-use crate::eight_fallacies::causes::{blocked, clear, obstacle, was_dropped};
+use crate::eight_fallacies::page::params::PARTS;
+use crate::eight_fallacies::page::{LOST_US, Load, Page, SERVER, Volatile, browser};
+use crate::eight_fallacies::show::{blocked, clear, obstacle, was_dropped};
 use engine::sim::NodeId;
 use engine::sim::free_play::{Aftermath, Fault};
 

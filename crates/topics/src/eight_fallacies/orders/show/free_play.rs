@@ -1,9 +1,11 @@
 //! What a fault does to an order, and what its shop can tell.
 
-use super::{BANK, Event, KEY, Message, Orders};
 use crate::common::absence::{lost_anyway, repaired};
 use crate::common::text::how_often;
-use crate::eight_fallacies::causes::{blocked, clear, obstacle, was_dropped};
+use crate::eight_fallacies::orders::params::KEY;
+use crate::eight_fallacies::orders::spec::Event;
+use crate::eight_fallacies::orders::{BANK, Message, Orders};
+use crate::eight_fallacies::show::{blocked, clear, obstacle, was_dropped};
 use engine::sim::NodeId;
 use engine::sim::free_play::{Aftermath, Fault};
 

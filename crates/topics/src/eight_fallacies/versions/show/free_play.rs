@@ -1,8 +1,8 @@
 //! What a fault does to the sales. A sale that is lost is neither misread nor refused.
 
-use super::{NUMBER, Versions};
 use crate::common::absence::{lost_anyway, repaired};
-use crate::eight_fallacies::causes::blocked;
+use crate::eight_fallacies::show::blocked;
+use crate::eight_fallacies::versions::{NUMBER, Versions};
 use engine::sim::free_play::{Aftermath, Fault};
 use engine::sim::{MessageId, NodeId};
 

@@ -1,8 +1,8 @@
 //! What a fault does to a payment order. No seal helps against a loss.
 
-use super::{BANK, CUSTOMER, Courier, Message, ROUTER, Volatile};
 use crate::common::absence::{lost_anyway, repaired};
-use crate::eight_fallacies::causes::{blocked, clear, obstacle};
+use crate::eight_fallacies::courier::{BANK, CUSTOMER, Courier, Message, ROUTER, Volatile};
+use crate::eight_fallacies::show::{blocked, clear, obstacle};
 use engine::sim::free_play::{Aftermath, Fault};
 
 type After<'a> = Aftermath<'a, Courier>;

@@ -1,9 +1,11 @@
 //! What a fault does to the orders on their way, in either encoding.
 
-use super::{Encodings, GATEWAY, Message, Order, SHOP, Volatile, WAREHOUSE};
 use crate::common::absence::{lost_anyway, repaired};
 use crate::common::text::several;
-use crate::eight_fallacies::causes::{blocked, clear};
+use crate::eight_fallacies::encodings::{
+    Encodings, GATEWAY, Message, Order, SHOP, Volatile, WAREHOUSE,
+};
+use crate::eight_fallacies::show::{blocked, clear};
 use engine::sim::NodeId;
 use engine::sim::free_play::{Aftermath, Fault};
 

@@ -1,8 +1,11 @@
 //! What a fault does to a request or a move. A lost message is not a wrong address.
 
-use super::{CLIENT, Directory, Event, FIRST_HOST, Message, REGISTRY, address};
 use crate::common::absence::{lost_anyway, repaired};
-use crate::eight_fallacies::causes::{blocked, clear, obstacle, was_dropped};
+use crate::eight_fallacies::directory::spec::Event;
+use crate::eight_fallacies::directory::{
+    CLIENT, Directory, FIRST_HOST, Message, REGISTRY, address,
+};
+use crate::eight_fallacies::show::{blocked, clear, obstacle, was_dropped};
 use engine::sim::NodeId;
 use engine::sim::free_play::{Aftermath, Fault};
 
