@@ -2,13 +2,14 @@
 //! transactions on a log.
 
 mod outbox;
-mod pace;
 mod payment;
 pub mod retries;
+mod spec;
 mod transactions;
 
-use super::{Entry, Topic, Workload};
+use crate::{Entry, Topic, Workload};
 use engine::sim::{Conditions, Erased, ExhibitKind, Latency};
+use payment::export;
 use std::fmt::Display;
 
 /// A quiet network whose latencies stay well within the default time limits.
@@ -35,7 +36,7 @@ pub const TOPIC: Topic = Topic {
             source: "Helland, Idempotence Is Not a Medical Condition, 2012; Jena & Dalal, The Idempotency-Key HTTP Header Field, IETF draft",
             summary: "A shop repeats a charge until it gets a response. A key tells the service which requests are the same one.",
             algorithm: &PAYMENT,
-            workload: Some(Workload::Clients(&payment::export::CLIENTS)),
+            workload: Some(Workload::Clients(&export::CLIENTS)),
             nodes: (2, 2, 5),
             network: QUIET,
         },

@@ -13,12 +13,10 @@
 //! Each arrow is repeated until it is answered, so whatever is behind it happens at least once. The
 //! inbox makes the charge happen once. The relay runs on the shop's node.
 
-mod free_play;
 mod params;
-mod promises;
 mod rules;
-mod scene;
 mod show;
+mod spec;
 
 use engine::sim::sorted::{SortedMap, SortedSet};
 use engine::sim::{CommandId, Context, Env, Messages, Node, NodeId, ParamSpec, Protocol, Timers};
@@ -165,7 +163,7 @@ impl Protocol for Outbox {
     type Message = Message;
     type Timer = Timer;
     type Command = PlaceOrder;
-    type Ghost = promises::Outside;
+    type Ghost = spec::Outside;
 
     const PARAMS: &'static [ParamSpec] = params::PARAMS;
 

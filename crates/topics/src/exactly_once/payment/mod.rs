@@ -14,11 +14,10 @@
 //! Node 0 is the service, the others are shops.
 
 pub(super) mod export;
-mod free_play;
 mod params;
 mod rules;
-mod scene;
 mod show;
+mod spec;
 
 use engine::sim::sorted::SortedMap;
 use engine::sim::{CommandId, Context, Env, Messages, Node, NodeId, ParamSpec, Protocol, Timers};
@@ -202,7 +201,7 @@ impl Protocol for Payment {
     type Message = Message;
     type Timer = Timer;
     type Command = Command;
-    type Ghost = super::pace::Pace;
+    type Ghost = super::spec::Pace;
 
     const PARAMS: &'static [ParamSpec] = params::PARAMS;
 

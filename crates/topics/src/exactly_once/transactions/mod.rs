@@ -15,15 +15,10 @@
 //! coordinator. The others are workers, of which one has the work. `Begin`
 //! stands for a rebalance, InitProducerId, and the fetch of offset and transfers.
 
-mod facts;
-mod free_play;
-mod invariants;
 mod params;
-mod promises;
 mod rules;
-mod scene;
 mod show;
-mod tables;
+mod spec;
 
 use engine::sim::{
     Context, Env, Messages, Never, Node, NodeId, ParamSpec, Protocol, Timers, capital,
@@ -202,7 +197,7 @@ impl Protocol for Transactions {
     type Message = Message;
     type Timer = Timer;
     type Command = Never;
-    type Ghost = super::pace::Pace;
+    type Ghost = super::spec::Pace;
 
     const PARAMS: &'static [ParamSpec] = params::PARAMS;
 

@@ -1,10 +1,10 @@
 //! Each order at the places that know of it: the shop's tables, the topic, the charges, and the mails.
 
-use super::params::ONE_TRANSACTION;
-use super::show::{forgotten, phantom};
-use super::{BILLING, MAIL, Number, Outbox, SHOP, TOPIC};
 use crate::common::scene::{asking, crashing, hue, latest};
 use crate::common::text::several;
+use crate::exactly_once::outbox::params::ONE_TRANSACTION;
+use crate::exactly_once::outbox::spec::{forgotten, phantom};
+use crate::exactly_once::outbox::{BILLING, MAIL, Number, Outbox, SHOP, TOPIC};
 use engine::sim::scene::{Fill, Knob, Piece, Scene, Seat, Slots};
 use engine::sim::sorted::SortedMap;
 use engine::sim::{Cluster, NodeId};

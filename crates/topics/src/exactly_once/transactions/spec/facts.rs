@@ -1,10 +1,12 @@
 //! What captions and goals may refer to in a run of transactions on a log.
 
 use super::invariants::{Half, half, seen_aborted, seen_half, seen_twice};
-use super::params::TRANSFERS;
-use super::rules::visible;
-use super::show::{Seen, span};
-use super::{BROKER, Item, Message, Record, Side, Stable, Transactions, Volatile};
+use super::{Seen, span};
+use crate::exactly_once::transactions::params::TRANSFERS;
+use crate::exactly_once::transactions::rules::visible;
+use crate::exactly_once::transactions::{
+    BROKER, Item, Message, Record, Side, Stable, Transactions, Volatile,
+};
 use engine::sim::sorted::SortedSet;
 use engine::sim::{Bindings, Fact};
 

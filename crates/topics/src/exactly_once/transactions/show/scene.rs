@@ -1,8 +1,8 @@
 //! The topic with the epoch of each record, below the workers that write to it.
 
-use super::invariants::fates;
-use super::{BROKER, Item, Record, Transactions};
 use crate::common::scene::{hue, latest, pausing};
+use crate::exactly_once::transactions::spec::invariants::fates;
+use crate::exactly_once::transactions::{BROKER, Item, Record, Transactions};
 use engine::sim::scene::{Fill, Piece, Scene, Seat};
 use engine::sim::{Cluster, NodeId};
 

@@ -1,15 +1,20 @@
-//! What transactions on a log assume, and when readers must see more.
+//! What transactions on a log promise: liveness and assumptions.
+
+pub mod facts;
+pub mod invariants;
 
 use super::params::{BATCH, READ_COMMITTED, SESSION, TRANSFERS, WORK};
 use super::{BROKER, Item, Transactions};
 use crate::common::reach::can_ask;
 use crate::common::sources::FIXED_SETTING;
-use crate::exactly_once::pace::Pace;
-use engine::sim::{Assumption, Choice, Liveness, Status, Transition, World};
+use crate::exactly_once::spec::Pace;
+use engine::sim::{Assumption, Choice, Liveness, Observation, Status, Transition, World};
 
 const PROGRESS: &str = "transfers-seen";
 /// Allows for the longest session timeout of two workers, and as much work after them.
 const WITHIN_US: u64 = 35_000_000;
+
+pub type Seen<'a> = Observation<'a, Transactions>;
 
 pub const ASSUMPTIONS: &[Assumption] = &[
     Assumption::durable_disks("KIP-98: the log is persistent and replicated")
@@ -98,5 +103,14 @@ pub fn observe(pace: &mut Pace, seen: &Transition<'_, Transactions>) {
     // A slower one is a fault, and says nothing of the usual delay.
     if took_us <= WITHIN_US / 10 {
         pace.slowest_us = pace.slowest_us.max(took_us);
+    }
+}
+
+/// "3 to 5", "3", "none"
+pub fn span(first: u32, last: u32) -> String {
+    match last - first {
+        0 => "none".to_owned(),
+        1 => last.to_string(),
+        _ => format!("{} to {last}", first + 1),
     }
 }

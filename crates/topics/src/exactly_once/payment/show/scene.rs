@@ -1,10 +1,10 @@
 //! A shop's tries and receipts, and the service's charges above the keys that it remembers.
 
-use super::params::KEYS;
-use super::show::false_receipt;
-use super::{Key, Message, Order, Payment, SERVICE, Service, Timer};
 use crate::common::scene::{arrived, asking, hue, latest, places, recent, sent, time_left};
 use crate::common::text::{several, whole_ms};
+use crate::exactly_once::payment::params::KEYS;
+use crate::exactly_once::payment::spec::false_receipt;
+use crate::exactly_once::payment::{Key, Message, Order, Payment, SERVICE, Service, Timer};
 use engine::sim::scene::{
     Fill, Knob, Lanes, Level, Look, Piece, Pin, Scene, Seat, Seats, Slots, Staging,
 };

@@ -1,9 +1,9 @@
 //! The tables of transactions on a log: the topic, and what came of each transfer.
 
-use super::invariants::{fates, half, read};
-use super::params::READ_COMMITTED;
-use super::show::sign;
-use super::{BROKER, Item, Record, Side, Transactions};
+use super::sign;
+use crate::exactly_once::transactions::params::READ_COMMITTED;
+use crate::exactly_once::transactions::spec::invariants::{fates, half, read};
+use crate::exactly_once::transactions::{BROKER, Item, Record, Side, Transactions};
 use engine::sim::{Cell, Cluster, Ledger, LedgerRow, Tone};
 
 /// The most items of the topic that the table shows: the last ones.

@@ -1,11 +1,11 @@
 //! What a fault does to an order: how often it is charged, and what its shop knows of that.
 
-use super::params::{EVERY, KEYS};
-use super::{Message, Order, Payment, SERVICE};
 use crate::common::absence::{out_of_reach, repaired};
 use crate::common::reach::running;
 use crate::common::text::how_often;
-use crate::exactly_once::pace::Pace;
+use crate::exactly_once::payment::params::{EVERY, KEYS};
+use crate::exactly_once::payment::{Message, Order, Payment, SERVICE};
+use crate::exactly_once::spec::Pace;
 use engine::sim::free_play::{Aftermath, Ask, Fault, Work};
 use engine::sim::{Cluster, NodeId};
 

@@ -1,8 +1,8 @@
 //! What readers of the topic must never see: half a transfer, one twice, or one that was aborted.
 
-use super::params::{ALL_OR_NOTHING, NOTHING_ABORTED, ONCE};
-use super::rules::visible;
-use super::{BROKER, Item, Record, Side, Transactions};
+use crate::exactly_once::transactions::params::{ALL_OR_NOTHING, NOTHING_ABORTED, ONCE};
+use crate::exactly_once::transactions::rules::visible;
+use crate::exactly_once::transactions::{BROKER, Item, Record, Side, Transactions};
 use engine::sim::sorted::SortedSet;
 use engine::sim::{Broken, Cluster, Invariant};
 

@@ -1,23 +1,23 @@
 //! What transactions on a log show: records on the stage, roles, marks, and node views.
 
-use super::facts::{FACTS, marked};
-use super::invariants::{INVARIANTS, fates};
-use super::promises;
-use super::tables::{topic, transfers};
-use super::{
-    BROKER, Item, Message, Record, Side, Stable, Timer, Transactions, Volatile, free_play,
-};
+mod free_play;
+mod scene;
+mod tables;
+
+use super::spec::facts::{self, marked};
+use super::spec::invariants::{self, fates};
+use super::spec::{self, Seen, span};
+use super::{BROKER, Item, Message, Record, Side, Stable, Timer, Transactions, Volatile};
 use crate::common::roles;
-use crate::exactly_once::pace::Pace;
+use crate::exactly_once::spec::Pace;
 use engine::sim::free_play::FreePlay;
 use engine::sim::scene::{Board, Scene, Staging};
 use engine::sim::{
     Actor, Assumption, Cast, Cluster, EventMark, Exhibit, Fact, Figure, Invariant, ItemKind, Items,
-    Layout, Liveness, NodeId, NodeView, Observation, Observe, Params, Role, RoleKind, Tone, Trace,
-    Transition, Tuning,
+    Layout, Liveness, NodeId, NodeView, Observe, Params, Role, RoleKind, Tone, Trace, Transition,
+    Tuning,
 };
-
-pub type Seen<'a> = Observation<'a, Transactions>;
+use tables::{topic, transfers};
 
 const RECORD: ItemKind = ItemKind::new(
     "record",
@@ -45,15 +45,15 @@ fn item(record: Record, fate: Option<Item>) -> engine::sim::Item {
 
 impl Observe for Transactions {
     const TUNING: Tuning = super::params::TUNING;
-    const INVARIANTS: &'static [Invariant<Self>] = INVARIANTS;
-    const ASSUMPTIONS: &'static [Assumption] = promises::ASSUMPTIONS;
-    const LIVENESS: &'static [Liveness] = promises::LIVENESS;
-    const FACTS: &'static [Fact<Self>] = FACTS;
+    const INVARIANTS: &'static [Invariant<Self>] = invariants::INVARIANTS;
+    const ASSUMPTIONS: &'static [Assumption] = spec::ASSUMPTIONS;
+    const LIVENESS: &'static [Liveness] = spec::LIVENESS;
+    const FACTS: &'static [Fact<Self>] = facts::FACTS;
     const FREE_PLAY: Option<FreePlay<Self>> =
         Some(FreePlay::new(free_play::consequence, free_play::next_work));
 
     fn observe(pace: &mut Pace, seen: &Transition<'_, Self>) {
-        promises::observe(pace, seen);
+        spec::observe(pace, seen);
     }
     fn layout(nodes: u16, _: &Params) -> Layout {
         Layout::columns([1..nodes, 0..1])
@@ -129,7 +129,7 @@ impl Observe for Transactions {
         Staging::default().board(Board::Below(64)).has_knobs(true)
     }
     fn scene(cluster: &Cluster<'_, Self>, _: &Self::Ghost, _: &Trace, _: u64) -> Scene {
-        super::scene::scene(cluster)
+        scene::scene(cluster)
     }
     fn exhibits(cluster: &Cluster<'_, Self>, _: &Pace, trace: &Trace) -> Vec<Exhibit> {
         let at_work = roles::intervals(
@@ -140,14 +140,5 @@ impl Observe for Transactions {
             |role| role.kind == RoleKind::Leader,
         );
         vec![topic(cluster).into(), transfers(cluster).into(), Exhibit::Intervals(at_work)]
-    }
-}
-
-/// "3 to 5", "3", "none"
-pub fn span(first: u32, last: u32) -> String {
-    match last - first {
-        0 => "none".to_owned(),
-        1 => last.to_string(),
-        _ => format!("{} to {last}", first + 1),
     }
 }

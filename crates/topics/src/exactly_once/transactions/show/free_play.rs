@@ -1,12 +1,12 @@
 //! What a fault does to a transaction: a record is resent, a worker replaced, or a zombie fenced.
 
-use super::invariants::{seen_half, seen_twice};
-use super::params::FENCE;
-use super::promises::{has_worker, is_blocked, is_finished};
-use super::{BROKER, Message, Transactions};
 use crate::common::absence::{absent, lost_anyway, out_of_reach, repaired};
 use crate::common::text::several;
-use crate::exactly_once::pace::Pace;
+use crate::exactly_once::spec::Pace;
+use crate::exactly_once::transactions::params::FENCE;
+use crate::exactly_once::transactions::spec::invariants::{seen_half, seen_twice};
+use crate::exactly_once::transactions::spec::{has_worker, is_blocked, is_finished};
+use crate::exactly_once::transactions::{BROKER, Message, Transactions};
 use engine::sim::free_play::{Aftermath, Fault, Work};
 use engine::sim::{Cluster, Messages};
 

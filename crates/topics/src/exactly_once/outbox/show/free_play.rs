@@ -1,11 +1,10 @@
 //! What a fault does to an order: where its event waits, and who recognizes a second copy.
 
-use super::params::{EVERY, Mailing};
-use super::promises::{Outside, broken_link};
-use super::rules::is_to_be_sent;
-use super::show::forgotten;
-use super::{BILLING, MAIL, Message, Number, Outbox, SHOP, TOPIC};
 use crate::common::absence::{absent, lost_anyway, out_of_reach, repaired};
+use crate::exactly_once::outbox::params::{EVERY, Mailing};
+use crate::exactly_once::outbox::rules::is_to_be_sent;
+use crate::exactly_once::outbox::spec::{Outside, broken_link, forgotten};
+use crate::exactly_once::outbox::{BILLING, MAIL, Message, Number, Outbox, SHOP, TOPIC};
 use engine::sim::free_play::{Aftermath, Ask, Fault, Work};
 use engine::sim::{Choice, Cluster};
 
