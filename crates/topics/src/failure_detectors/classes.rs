@@ -2,12 +2,8 @@
 //! who suspects whom, and not why.
 
 use crate::common::reach::running;
-use crate::common::roles;
 use engine::sim::sorted::SortedSet;
-use engine::sim::{
-    Cell, Cluster, Intervals, Ledger, LedgerRow, NodeId, Observation, Observe, Role, Status, Tone,
-    Trace, Transition, World, list,
-};
+use engine::sim::{Cluster, NodeId, Observation, Observe, Status, Transition, World};
 
 /// Nodes that were suspected while they were up, ever.
 pub type Wronged = SortedSet<NodeId>;
@@ -42,17 +38,6 @@ pub fn watchers<P: Suspects>(cluster: &Cluster<'_, P>) -> impl Iterator<Item = N
 pub fn pairs<P: Suspects>(cluster: &Cluster<'_, P>) -> impl Iterator<Item = (NodeId, NodeId)> {
     let all = watchers(cluster).flat_map(|node| watchers(cluster).map(move |other| (node, other)));
     all.filter(|(node, other)| node != other)
-}
-
-/// The role of a node that suspects these.
-pub fn role(suspected: &[NodeId]) -> Role {
-    let suspects = |label| Role::member("suspects", "S", Tone::Candidate).named(label);
-    match suspected {
-        [] => Role::member("trusts all", "T", Tone::Follower),
-        [one] => suspects(format!("suspects node {one}")),
-        [one, other] => suspects(format!("suspects {one} and {other}")),
-        [..] => suspects(format!("suspects {} nodes", suspected.len())),
-    }
 }
 
 /// Takes in whom the node that acted suspects while that one is up.
@@ -96,94 +81,7 @@ pub fn suspects_all<P: Suspects>(seen: &Observation<'_, P>) -> Option<NodeId> {
     seen.up().find(|(_, _, memory)| is_one(memory)).map(|(node, ..)| node)
 }
 
-/// Lanes of who suspected whom, and when.
-pub fn suspicions<P: Suspects>(cluster: &Cluster<'_, P>, trace: &Trace) -> Intervals {
-    let caption = "When each node suspected others, as far back as the diagram reaches.";
-    roles::intervals(cluster.world(), trace, "Suspicions over time", caption, |role| {
-        role.tone == Tone::Bad
-    })
-}
-
 /// All who are up and suspect that node.
-fn accusers<P: Suspects>(cluster: &Cluster<'_, P>, node: NodeId) -> usize {
+pub fn accusers<P: Suspects>(cluster: &Cluster<'_, P>, node: NodeId) -> usize {
     cluster.up().filter(|(_, _, memory)| P::suspects(memory, node)).count()
-}
-
-/// A table of who suspects whom.
-pub fn opinions<P: Suspects>(cluster: &Cluster<'_, P>) -> Ledger {
-    let row = |node: NodeId| {
-        let memory = cluster.memory(node);
-        let cell = |other: NodeId| match memory {
-            Some(memory) if other != node => {
-                let (is_suspected, is_up) = (P::suspects(memory, other), is_alive(cluster, other));
-                let (text, verb) =
-                    if is_suspected { ("✗", "suspects") } else { ("✓", "trusts") };
-                let truth = if is_up { "is up" } else { "is down" };
-                let tone = if is_suspected == is_up { Tone::Bad } else { Tone::Good };
-                Cell::new(text)
-                    .tone(tone)
-                    .hint(format!("node {node} {verb} node {other}, which {truth}"))
-            }
-            _ => Cell::default(),
-        };
-        let note = if memory.is_some() { "" } else { "down" };
-        LedgerRow::new(format!("node {node}")).note(note).cells(cluster.ids().map(cell))
-    };
-    Ledger::new(
-        "Who suspects whom",
-        "A row for each node: ✓ for those it trusts, ✗ for those it suspects. Red where it is wrong.",
-    )
-    .columns(cluster.ids().map(|id| format!("node {id}")))
-    .rows(cluster.ids().map(row))
-}
-
-/// A table of what the classes demand, and whether this run has kept it so far.
-pub fn classes<P: Suspects>(cluster: &Cluster<'_, P>, wronged: &Wronged) -> Ledger {
-    let observers = cluster.up().count();
-    let (alive, down): (Vec<NodeId>, Vec<NodeId>) =
-        cluster.ids().partition(|node| is_alive(cluster, *node));
-    let unnoticed = || down.iter().filter(move |node| accusers(cluster, **node) < observers);
-    let suspected = || alive.iter().filter(move |node| accusers(cluster, **node) > 0);
-    let spared = alive.iter().find(|node| !wronged.contains(*node));
-    let kept = |is_kept: bool, otherwise: &str| {
-        let (text, tone) = if is_kept { ("yes", Tone::Good) } else { (otherwise, Tone::Bad) };
-        Cell::new(text).tone(tone)
-    };
-    Ledger::new(
-        "Completeness and accuracy",
-        "What the classes P, S, ◇P, and ◇S demand, and whether it holds in this run. What holds now may still be broken.",
-    )
-    .columns(["so far"])
-    .rows([
-        LedgerRow::new("strong completeness")
-            .note("all classes: every crashed node is suspected by all")
-            .cell(kept(unnoticed().next().is_none(), "not yet").hint(format!(
-                "crashed, and not suspected by all: {}",
-                list(unnoticed(), "none")
-            ))),
-        LedgerRow::new("strong accuracy")
-            .note("P: nobody is suspected before it crashes")
-            .cell(
-                kept(wronged.is_empty(), "broken")
-                    .hint(format!("suspected while up: {}", list(wronged, "none"))),
-            ),
-        LedgerRow::new("weak accuracy")
-            .note("S: some node that stays up is never suspected")
-            .cell(
-                kept(spared.is_some(), "broken")
-                    .hint(format!("never suspected, for example: {}", list(spared, "none"))),
-            ),
-        LedgerRow::new("eventual strong accuracy")
-            .note("◇P: from some moment on, nobody who is up is suspected")
-            .cell(
-                kept(suspected().next().is_none(), "not yet")
-                    .hint(format!("suspected now, and up: {}", list(suspected(), "none"))),
-            ),
-        LedgerRow::new("eventual weak accuracy")
-            .note("◇S: from some moment on, one of those who are up is not suspected")
-            .cell(
-                kept(suspected().count() < alive.len(), "not yet")
-                    .hint(format!("suspected now, and up: {}", list(suspected(), "none"))),
-            ),
-    ])
 }

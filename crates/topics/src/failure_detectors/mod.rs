@@ -5,10 +5,10 @@ pub mod accrual;
 mod classes;
 mod heartbeats;
 pub mod quality;
-mod scene;
+mod show;
 mod swim;
 
-use super::{Entry, Topic};
+use crate::{Entry, Topic};
 use engine::sim::{Conditions, Erased, ExhibitKind, Latency};
 
 const ONE_ROOM: Conditions = Conditions::faultless(Latency::Uniform(10_000, 30_000));

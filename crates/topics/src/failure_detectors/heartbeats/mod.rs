@@ -11,16 +11,14 @@
 //! Toueg 1996, figure 10), the time at which the next heartbeat is due (Chen, Toueg & Aguilera 2002), or
 //! the moment at which φ reaches a threshold (Hayashibara et al. 2004).
 
-mod free_play;
 mod params;
-mod promises;
 mod rules;
-mod scene;
 mod show;
+mod spec;
 mod watch;
 
+use super::classes::Suspects;
 use crate::common::text::whole_ms;
-use crate::failure_detectors::classes::Suspects;
 use engine::sim::{
     Context, Env, Messages, Never, Node, NodeId, ParamSpec, Protocol, TimerInfo, Timers,
 };
@@ -107,7 +105,7 @@ impl Protocol for Heartbeats {
     type Message = Heartbeat;
     type Timer = Timer;
     type Command = Never;
-    type Ghost = promises::Story;
+    type Ghost = spec::Story;
 
     const PARAMS: &'static [ParamSpec] = params::PARAMS;
 

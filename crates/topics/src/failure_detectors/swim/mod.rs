@@ -9,14 +9,12 @@
 //! In SWIM the others hear of a failure by gossip, and a member that is suspected may defend itself.
 //! That is lesson 14; here each node believes its own probes only.
 
-mod free_play;
 mod params;
-mod promises;
 mod rules;
-mod scene;
 mod show;
+mod spec;
 
-use crate::failure_detectors::classes::Suspects;
+use super::classes::Suspects;
 use engine::sim::sorted::SortedSet;
 use engine::sim::{Context, Env, Messages, Never, Node, NodeId, ParamSpec, Protocol, Timers};
 
@@ -124,7 +122,7 @@ impl Protocol for Swim {
     type Message = Message;
     type Timer = Timer;
     type Command = Never;
-    type Ghost = promises::Story;
+    type Ghost = spec::Story;
 
     const PARAMS: &'static [ParamSpec] = params::PARAMS;
 

@@ -1,16 +1,18 @@
 //! For each node, how long the others have been silent: a level that rises toward its threshold.
 
-use super::params::{Detector, INTERVAL, MARGIN, THRESHOLD, TIMEOUT, detector};
-use super::rules::coming_allowed_us;
-use super::show::LONG_STREAK;
-use super::watch::Watch;
-use super::{Heartbeats, Timer};
 use crate::common::scene::{
     crashing, dress_messages, dress_nodes, hue, pausing, recent, time_left,
 };
 use crate::common::text::{ms_or_seconds, seconds, several};
 use crate::failure_detectors::accrual::phi;
 use crate::failure_detectors::classes::{is_alive, suspects, watchers};
+use crate::failure_detectors::heartbeats::params::{
+    Detector, INTERVAL, MARGIN, THRESHOLD, TIMEOUT, detector,
+};
+use crate::failure_detectors::heartbeats::rules::coming_allowed_us;
+use crate::failure_detectors::heartbeats::spec::LONG_STREAK;
+use crate::failure_detectors::heartbeats::watch::Watch;
+use crate::failure_detectors::heartbeats::{Heartbeats, Timer};
 use engine::sim::scene::{
     Band, Fill, Gauge, Knob, Lanes, Level, Look, Piece, Pin, Region, Scene, Seat, Slider, Symbol,
 };

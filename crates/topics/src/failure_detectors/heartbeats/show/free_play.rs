@@ -1,12 +1,12 @@
 //! What a fault does to who suspects whom.
 
-use super::Heartbeats;
-use super::params::{Detector, THRESHOLD, detector};
-use super::promises::Story;
-use super::watch::Watch;
 use crate::common::absence::lost_anyway;
 use crate::common::text::whole_ms;
 use crate::failure_detectors::classes::{pairs, suspects, watchers};
+use crate::failure_detectors::heartbeats::Heartbeats;
+use crate::failure_detectors::heartbeats::params::{Detector, THRESHOLD, detector};
+use crate::failure_detectors::heartbeats::spec::Story;
+use crate::failure_detectors::heartbeats::watch::Watch;
 use engine::sim::free_play::{Aftermath, Fault, Work};
 use engine::sim::{Cluster, MessageId, NodeId};
 

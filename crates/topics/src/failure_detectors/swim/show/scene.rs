@@ -1,8 +1,8 @@
 //! Whom each node probes, and the detour of an answer that came by a helper.
 
-use super::{Message, Probe, Swim};
 use crate::common::scene::{arrived, crashing, dress_messages, single};
-use crate::failure_detectors::scene::{false_positives, suspecting};
+use crate::failure_detectors::show::{false_positives, suspecting};
+use crate::failure_detectors::swim::{Message, Probe, Swim};
 use engine::sim::scene::{Fill, Look, Piece, Region, Scene, Seat, Symbol};
 use engine::sim::{Cluster, NodeId, Tone, Trace};
 

@@ -1,15 +1,34 @@
-//! What probes take for granted, what an outside observer notes, and by when opinions are right.
+//! What SWIM's probes promise: invariants, liveness, assumptions, and facts.
 
 use super::params::PERIOD;
-use super::{Message, Swim};
+use super::{Memory, Message, Probe, Swim};
 use crate::common::sources::FIXED_SETTING;
+use crate::common::text::percent;
 use crate::failure_detectors::classes::{self, Wronged, is_alive};
 use engine::sim::sorted::SortedMap;
-use engine::sim::{Assumption, Broken, Choice, Cluster, Liveness, NodeId, Params, Transition};
+use engine::sim::{
+    Assumption, Bindings, Broken, Choice, Cluster, Fact, Invariant, Liveness, NodeId, Observation,
+    Params, Transition,
+};
 
 const PAPER: &str = "Das, Gupta and Motivala 2002, section 3.1";
 const NOTICED: &str = "crashes-noticed";
 const TRUSTED: &str = "mistakes-end";
+
+type Seen<'a> = Observation<'a, Swim>;
+
+pub const INVARIANTS: &[Invariant<Swim>] = &[
+    Invariant {
+        name: "answers-fresh",
+        sentence: "A member passes a probe only if it has answered a Ping since that probe began.",
+        check: answers_fresh,
+    },
+    Invariant {
+        name: "probed-in-time",
+        sentence: "In a group of n, a node probes each of the others at least once in any 2n − 3 periods.",
+        check: probed_in_time,
+    },
+];
 
 pub const ASSUMPTIONS: &[Assumption] = &[
     Assumption::durable_disks(
@@ -101,7 +120,7 @@ impl Story {
 }
 
 /// No node counts an answer that was given before its probe began.
-pub fn answers_fresh(cluster: &Cluster<'_, Swim>, story: &Story) -> Result<(), Broken> {
+fn answers_fresh(cluster: &Cluster<'_, Swim>, story: &Story) -> Result<(), Broken> {
     let has_passed = |node| cluster.memory(node).and_then(|memory| memory.probe?.answer).is_some();
     let fooled = story.probes.iter().find(|(node, one)| !one.has_answered && has_passed(**node));
     let Some((&node, &Probed { target, .. })) = fooled else { return Ok(()) };
@@ -110,7 +129,7 @@ pub fn answers_fresh(cluster: &Cluster<'_, Swim>, story: &Story) -> Result<(), B
 }
 
 /// Each of the others is probed in time: at worst first in one pass, and last in the next.
-pub fn probed_in_time(cluster: &Cluster<'_, Swim>, story: &Story) -> Result<(), Broken> {
+fn probed_in_time(cluster: &Cluster<'_, Swim>, story: &Story) -> Result<(), Broken> {
     let most = (2 * cluster.nodes()).saturating_sub(3);
     let forgotten = story.probes.iter().find_map(|(node, probed)| {
         let (other, _) = cluster.ids().zip(&probed.waits).find(|(_, wait)| **wait >= most)?;
@@ -119,4 +138,73 @@ pub fn probed_in_time(cluster: &Cluster<'_, Swim>, story: &Story) -> Result<(), 
     let Some((node, other)) = forgotten else { return Ok(()) };
     let says = format!("Node {node} has not probed node {other} for {most} periods.");
     Err(Broken { nodes: vec![node, other], says })
+}
+
+pub const FACTS: &[Fact<Swim>] = &[
+    Fact::milestone("suspected-live", "Node {node} suspects node {other}, which is up.", |seen| {
+        newly_suspected(seen, true)
+    }),
+    Fact::milestone(
+        "crash-noticed",
+        "Node {node} suspects node {other}, which has crashed.",
+        |seen| newly_suspected(seen, false),
+    ),
+    Fact::milestone(
+        "all-noticed",
+        "Every node that is up suspects every node that has crashed.",
+        |seen| Some(Bindings::default().with("crashed", classes::all_noticed(seen)?)),
+    ),
+    Fact::detail("trusted-again", "Node {node} trusts node {other} again.", |seen| {
+        let (node, before, after) = acted(seen)?;
+        let other = before.suspected.iter().find(|other| !after.suspected.contains(*other))?;
+        Some(of_two(node, *other))
+    }),
+    Fact::milestone(
+        "rescued",
+        "Node {other} has answered node {node} through node {helper}.",
+        |seen| {
+            let (node, before, after) = acted(seen)?;
+            let Probe { target, answer } = after.probe?;
+            let by = answer?.by;
+            let is_new = before.probe.is_some_and(|probe| probe.answer.is_none());
+            (is_new && by != target).then(|| of_two(node, target).with("helper", by))
+        },
+    ),
+    Fact::milestone(
+        "each-other",
+        "Nodes {node} and {other} suspect each other, and both are up.",
+        |seen| classes::each_other(seen).map(|(one, other)| of_two(one, other)),
+    ),
+    Fact::detail("probes-10000", "10,000 probes are over: {share} of them failed.", |seen| {
+        let (_, before, after) = acted(seen)?;
+        let (probes, failed) = probes(seen);
+        let is_now = before.probes.0 < after.probes.0 && probes == 10_000;
+        is_now.then(|| {
+            Bindings::default().with("share", percent(f64::from(failed) / f64::from(probes)))
+        })
+    }),
+];
+
+/// Probes of all nodes that are up, and how many of them failed.
+pub fn probes(cluster: &Cluster<'_, Swim>) -> (u32, u32) {
+    cluster.up().fold((0, 0), |(probes, failed), (_, _, memory)| {
+        (probes + memory.probes.0, failed + memory.probes.1)
+    })
+}
+
+/// The node that acted, as its memory was and is.
+fn acted<'a>(seen: &Seen<'a>) -> Option<(NodeId, &'a Memory, &'a Memory)> {
+    let acted = seen.acted()?;
+    Some((acted.node, acted.before.volatile.as_ref()?, acted.after.volatile.as_ref()?))
+}
+
+fn of_two(node: NodeId, other: NodeId) -> Bindings {
+    Bindings::nodes([node, other]).with("node", node).with("other", other)
+}
+
+/// In this step a node came to suspect another, which is up or not.
+fn newly_suspected(seen: &Seen<'_>, is_up: bool) -> Option<Bindings> {
+    let (node, before, after) = acted(seen)?;
+    let other = *after.suspected.iter().find(|other| !before.suspected.contains(*other))?;
+    (is_alive(seen, other) == is_up).then(|| of_two(node, other))
 }

@@ -1,18 +1,35 @@
-//! What heartbeats take for granted, what an outside observer notes, and by when opinions are right.
+//! What heartbeats promise: invariants, liveness, assumptions, and facts.
 
 use super::params::{
-    DEVIATION, Detector, INTERVAL, MARGIN, STEP, THRESHOLD, TIMEOUT, WINDOW, detector,
+    self, DEVIATION, Detector, INTERVAL, MARGIN, STEP, THRESHOLD, TIMEOUT, WINDOW, detector,
 };
-use super::{Heartbeats, Timer, Watch};
+use super::watch::Watch;
+use super::{Heartbeats, Timer};
+use crate::common::text::ms_or_seconds;
 use crate::failure_detectors::accrual::Gaps;
 use crate::failure_detectors::classes::{self, Suspects as _, Wronged, is_alive};
 use engine::sim::sorted::{SortedMap, SortedSet};
 use engine::sim::{
-    Assumption, Broken, Choice, Liveness, NodeId, Params, Status, Timers as _, Transition, World,
+    Assumption, Bindings, Broken, Choice, Fact, Invariant, Liveness, NodeId, Observation, Params,
+    Status, Timers as _, Transition, World,
 };
 
 const CHEN: &str = "Chen, Toueg and Aguilera 2002, NFD-E";
 const STALE: &[&str] = &["stale-ignored"];
+
+/// Time for the network, and for a heartbeat whose timer was set under an interval of up to 2 s.
+const SLACK_US: u64 = 2_500_000;
+
+type Seen<'a> = Observation<'a, Heartbeats>;
+
+/// After this many heartbeats in a row, a node has been trusted for long.
+pub const LONG_STREAK: u32 = 300;
+
+pub const INVARIANTS: &[Invariant<Heartbeats>] = &[Invariant {
+    name: "stale-ignored",
+    sentence: "A crashed node is not trusted again because of a heartbeat that is slower than all before it by an interval plus the safety margin.",
+    check: |_, story| story.stale_ignored(),
+}];
 
 pub const ASSUMPTIONS: &[Assumption] = &[
     Assumption::given(
@@ -24,9 +41,6 @@ pub const ASSUMPTIONS: &[Assumption] = &[
     Assumption::no_restarts(CHEN).only(STALE),
     Assumption::right_clocks(CHEN).only(STALE),
 ];
-
-/// Time for the network, and for a heartbeat whose timer was set under an interval of up to 2 s.
-const SLACK_US: u64 = 2_500_000;
 
 pub const LIVENESS: &[Liveness] = &[
     Liveness::new(
@@ -165,4 +179,134 @@ impl Story {
         let says = format!("Node {node} trusts node {other} because of a stale heartbeat.");
         Err(Broken { nodes: vec![node, other], says })
     }
+}
+
+pub const FACTS: &[Fact<Heartbeats>] = &[
+    Fact::milestone(
+        "suspected-live",
+        "Node {node} suspects node {other}, which is up, after {silence} of silence.",
+        |seen| {
+            let (node, other, silence_us) = newly_suspected(seen)?;
+            is_alive(seen, other)
+                .then(|| of_two(node, other).with("silence", ms_or_seconds(silence_us as f64)))
+        },
+    ),
+    Fact::milestone(
+        "crash-noticed",
+        "Node {node} suspects node {other}, which has crashed, after {silence} of silence.",
+        |seen| noticed(seen, |_| true),
+    ),
+    Fact::detail(
+        "noticed-in-500",
+        "Node {node} notices within 500 ms of silence that node {other} has crashed.",
+        |seen| noticed(seen, |silence_us| silence_us <= 500_000),
+    ),
+    Fact::milestone(
+        "all-noticed",
+        "Every node that is up suspects every node that has crashed.",
+        |seen| Some(Bindings::default().with("crashed", classes::all_noticed(seen)?)),
+    ),
+    Fact::milestone(
+        "slow-to-notice",
+        "Node {node} took at least ten heartbeats to notice that node {other} had crashed.",
+        |seen| {
+            let interval_us = seen.params().us(params::INTERVAL);
+            // Silence from before a change can't be counted in the new interval.
+            let unchanged_us = seen.time_us().saturating_sub(seen.ghost().interval_since_us);
+            noticed(seen, |silence_us| silence_us.min(unchanged_us) >= 10 * interval_us)
+        },
+    ),
+    Fact::detail("trusted-again", "Node {node} trusts node {other} again.", |seen| {
+        trusted_again(seen, true)
+    }),
+    Fact::milestone("dead-trusted", "Node {node} trusts crashed node {other} again.", |seen| {
+        trusted_again(seen, false)
+    }),
+    Fact::milestone(
+        "each-other",
+        "Nodes {node} and {other} suspect each other, and both are up.",
+        |seen| classes::each_other(seen).map(|(one, other)| of_two(one, other)),
+    ),
+    Fact::milestone(
+        "suspects-all",
+        "Node {node} suspects all others, and all of them are up.",
+        |seen| classes::suspects_all(seen).map(Bindings::node),
+    ),
+    Fact::milestone(
+        "mistakes-10",
+        "Node {node} has suspected node {other} ten times by mistake.",
+        |seen| {
+            let tenth =
+                |before: &Watch, after: &Watch| before.mistakes < 10 && after.mistakes >= 10;
+            changed(seen, tenth).map(|(node, other, _)| of_two(node, other))
+        },
+    ),
+    Fact::milestone(
+        "steady",
+        "Node {node} has heard 300 heartbeats from node {other} without suspecting it.",
+        |seen| {
+            let reached =
+                |before: &Watch, after: &Watch| before.in_a_row < 300 && after.in_a_row >= 300;
+            changed(seen, reached).map(|(node, other, _)| of_two(node, other))
+        },
+    ),
+    Fact::detail(
+        "long-trusted",
+        "Node {node} has heard 300 heartbeats or more from node {other} without a mistake, and would notice a crash after {ms} ms of silence.",
+        long_trusted,
+    ),
+];
+
+/// In this step the node that acted changed its mind about another in such a way.
+fn changed<'a>(
+    seen: &Seen<'a>,
+    is_it: impl Fn(&Watch, &Watch) -> bool,
+) -> Option<(NodeId, NodeId, &'a Watch)> {
+    let acted = seen.acted()?;
+    let (before, after) = (acted.before.volatile.as_ref()?, acted.after.volatile.as_ref()?);
+    let mut watches = (0u16..).map(NodeId).zip(before.watches.iter().zip(&after.watches));
+    let (other, (_, watch)) = watches.find(|(_, (before, after))| is_it(before, after))?;
+    Some((acted.node, other, watch))
+}
+
+fn of_two(node: NodeId, other: NodeId) -> Bindings {
+    Bindings::nodes([node, other]).with("node", node).with("other", other)
+}
+
+/// In this step a node came to suspect another; whom, and after how much silence.
+fn newly_suspected(seen: &Seen<'_>) -> Option<(NodeId, NodeId, u64)> {
+    let (node, other, _) = changed(seen, |before, after| {
+        before.suspected_us.is_none() && after.suspected_us.is_some()
+    })?;
+    // A stale heartbeat may have arrived in this step, so what counts is the silence before it.
+    let acted = seen.acted()?;
+    let watch = acted.before.volatile.as_ref()?.watches.get(other.index())?;
+    Some((node, other, watch.silence_us(seen.world().monotonic_us(node))))
+}
+
+/// In this step a node came to suspect another that has crashed, after a silence in this range.
+fn noticed(seen: &Seen<'_>, is_it: impl Fn(u64) -> bool) -> Option<Bindings> {
+    let (node, other, silence_us) = newly_suspected(seen)?;
+    let is_right = !is_alive(seen, other) && is_it(silence_us);
+    is_right.then(|| of_two(node, other).with("silence", ms_or_seconds(silence_us as f64)))
+}
+
+/// In this step a node came to trust another again.
+fn trusted_again(seen: &Seen<'_>, is_up: bool) -> Option<Bindings> {
+    let (node, other, _) = changed(seen, |before, after| {
+        before.suspected_us.is_some() && after.suspected_us.is_none()
+    })?;
+    (is_alive(seen, other) == is_up).then(|| of_two(node, other))
+}
+
+/// Both sides of a detector's setting, at the 300th heartbeat in a row and at every hundredth after it.
+fn long_trusted(seen: &Seen<'_>) -> Option<Bindings> {
+    let (node, other, watch) = changed(seen, |before, after| {
+        let count = after.in_a_row;
+        count != before.in_a_row && count >= LONG_STREAK && count.is_multiple_of(100)
+    })?;
+
+    // A timeout that was cut a moment ago gets no credit for gaps that it would not have survived.
+    let covers_gaps = watch.allowed_us.cast_signed() >= watch.gaps.longest_us();
+    covers_gaps.then(|| of_two(node, other).with("ms", (watch.allowed_us + 500) / 1_000))
 }

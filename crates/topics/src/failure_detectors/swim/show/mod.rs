@@ -1,48 +1,38 @@
-//! What SWIM's probes show: invariants, facts, node views, chances and costs.
+//! What SWIM's probes show: node views and chances and costs.
+
+mod free_play;
+mod scene;
 
 use super::params::HELPERS;
-use super::promises::Story;
-use super::{Answer, Disk, Memory, Probe, Swim, Timer, free_play, promises};
-use crate::common::text::{percent, plural};
-use crate::failure_detectors::classes::{self, is_alive};
+use super::spec::{self, Story, probes};
+use super::{Answer, Disk, Memory, Probe, Swim, Timer};
+use crate::common::text::plural;
 use crate::failure_detectors::quality::{false_alarm, first_probe};
+use crate::failure_detectors::show;
 use engine::sim::free_play::FreePlay;
 use engine::sim::scene::{Scene, Seats, Staging};
 use engine::sim::series::number;
 use engine::sim::{
-    Assumption, Bindings, Cell, Cluster, Curve, Drawn, Exhibit, Fact, Guide, GuideKind, Invariant,
-    Ledger, LedgerRow, Liveness, NodeId, NodeView, Observation, Observe, Params, Point, Role,
-    Scale, Series, Tone, Trace, Transition, Tuning, list,
+    Assumption, Cell, Cluster, Curve, Drawn, Exhibit, Fact, Guide, GuideKind, Invariant, Ledger,
+    LedgerRow, Liveness, NodeId, NodeView, Observe, Params, Point, Role, Scale, Series, Tone,
+    Trace, Transition, Tuning, list,
 };
-
-type Seen<'a> = Observation<'a, Swim>;
 
 impl Observe for Swim {
     const TUNING: Tuning = super::params::TUNING;
-    const INVARIANTS: &'static [Invariant<Self>] = &[
-        Invariant {
-            name: "answers-fresh",
-            sentence: "A member passes a probe only if it has answered a Ping since that probe began.",
-            check: promises::answers_fresh,
-        },
-        Invariant {
-            name: "probed-in-time",
-            sentence: "In a group of n, a node probes each of the others at least once in any 2n − 3 periods.",
-            check: promises::probed_in_time,
-        },
-    ];
+    const INVARIANTS: &'static [Invariant<Self>] = spec::INVARIANTS;
     const FREE_PLAY: Option<FreePlay<Self>> =
         Some(FreePlay::new(free_play::consequence, free_play::next_work));
-    const FACTS: &'static [Fact<Self>] = FACTS;
-    const ASSUMPTIONS: &'static [Assumption] = promises::ASSUMPTIONS;
-    const LIVENESS: &'static [Liveness] = promises::LIVENESS;
+    const FACTS: &'static [Fact<Self>] = spec::FACTS;
+    const ASSUMPTIONS: &'static [Assumption] = spec::ASSUMPTIONS;
+    const LIVENESS: &'static [Liveness] = spec::LIVENESS;
 
     fn observe(story: &mut Story, seen: &Transition<'_, Self>) {
         story.take_in(seen);
     }
 
     fn role(_: &Disk, memory: &Memory) -> Role {
-        classes::role(&memory.suspected.iter().copied().collect::<Vec<_>>())
+        show::role(&memory.suspected.iter().copied().collect::<Vec<_>>())
     }
     fn view(cluster: &Cluster<'_, Self>, node: NodeId) -> NodeView {
         let Some(memory) = cluster.memory(node) else { return NodeView::default() };
@@ -78,87 +68,18 @@ impl Observe for Swim {
         }
     }
     fn scene(cluster: &Cluster<'_, Self>, _: &Self::Ghost, trace: &Trace, _: u64) -> Scene {
-        super::scene::scene(cluster, trace)
+        scene::scene(cluster, trace)
     }
     fn exhibits(cluster: &Cluster<'_, Self>, story: &Story, trace: &Trace) -> Vec<Exhibit> {
         vec![
-            classes::opinions(cluster).into(),
+            show::opinions(cluster).into(),
             Exhibit::Series(false_alarms(cluster)),
             costs(cluster.nodes()).into(),
-            classes::classes(cluster, &story.wronged).into(),
-            Exhibit::Intervals(classes::suspicions(cluster, trace)),
+            show::classes(cluster, &story.wronged).into(),
+            Exhibit::Intervals(show::suspicions(cluster, trace)),
         ]
     }
 }
-
-/// Probes of all nodes that are up, and how many of them failed.
-fn probes(cluster: &Cluster<'_, Swim>) -> (u32, u32) {
-    cluster.up().fold((0, 0), |(probes, failed), (_, _, memory)| {
-        (probes + memory.probes.0, failed + memory.probes.1)
-    })
-}
-
-/// The node that acted, as its memory was and is.
-fn acted<'a>(seen: &Seen<'a>) -> Option<(NodeId, &'a Memory, &'a Memory)> {
-    let acted = seen.acted()?;
-    Some((acted.node, acted.before.volatile.as_ref()?, acted.after.volatile.as_ref()?))
-}
-
-fn of_two(node: NodeId, other: NodeId) -> Bindings {
-    Bindings::nodes([node, other]).with("node", node).with("other", other)
-}
-
-/// In this step a node came to suspect another, which is up or not.
-fn newly_suspected(seen: &Seen<'_>, is_up: bool) -> Option<Bindings> {
-    let (node, before, after) = acted(seen)?;
-    let other = *after.suspected.iter().find(|other| !before.suspected.contains(*other))?;
-    (is_alive(seen, other) == is_up).then(|| of_two(node, other))
-}
-
-const FACTS: &[Fact<Swim>] = &[
-    Fact::milestone("suspected-live", "Node {node} suspects node {other}, which is up.", |seen| {
-        newly_suspected(seen, true)
-    }),
-    Fact::milestone(
-        "crash-noticed",
-        "Node {node} suspects node {other}, which has crashed.",
-        |seen| newly_suspected(seen, false),
-    ),
-    Fact::milestone(
-        "all-noticed",
-        "Every node that is up suspects every node that has crashed.",
-        |seen| Some(Bindings::default().with("crashed", classes::all_noticed(seen)?)),
-    ),
-    Fact::detail("trusted-again", "Node {node} trusts node {other} again.", |seen| {
-        let (node, before, after) = acted(seen)?;
-        let other = before.suspected.iter().find(|other| !after.suspected.contains(*other))?;
-        Some(of_two(node, *other))
-    }),
-    Fact::milestone(
-        "rescued",
-        "Node {other} has answered node {node} through node {helper}.",
-        |seen| {
-            let (node, before, after) = acted(seen)?;
-            let Probe { target, answer } = after.probe?;
-            let by = answer?.by;
-            let is_new = before.probe.is_some_and(|probe| probe.answer.is_none());
-            (is_new && by != target).then(|| of_two(node, target).with("helper", by))
-        },
-    ),
-    Fact::milestone(
-        "each-other",
-        "Nodes {node} and {other} suspect each other, and both are up.",
-        |seen| classes::each_other(seen).map(|(one, other)| of_two(one, other)),
-    ),
-    Fact::detail("probes-10000", "10,000 probes are over: {share} of them failed.", |seen| {
-        let (_, before, after) = acted(seen)?;
-        let (probes, failed) = probes(seen);
-        let is_now = before.probes.0 < after.probes.0 && probes == 10_000;
-        is_now.then(|| {
-            Bindings::default().with("share", percent(f64::from(failed) / f64::from(probes)))
-        })
-    }),
-];
 
 /// Shares of lost messages for which chances are drawn, in percent.
 const LOSS_MAX: u32 = 30;

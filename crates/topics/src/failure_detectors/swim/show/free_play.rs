@@ -1,10 +1,10 @@
 //! What a fault does to a probe, and to who suspects whom.
 
-use super::params::PERIOD;
-use super::promises::Story;
-use super::{Message, Swim};
 use crate::common::absence::lost_anyway;
 use crate::failure_detectors::classes::{pairs, suspects, watchers};
+use crate::failure_detectors::swim::params::PERIOD;
+use crate::failure_detectors::swim::spec::Story;
+use crate::failure_detectors::swim::{Message, Swim};
 use engine::sim::free_play::{Aftermath, Fault, Work};
 use engine::sim::{Cluster, NodeId};
 

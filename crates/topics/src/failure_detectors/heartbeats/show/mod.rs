@@ -1,38 +1,35 @@
-//! What heartbeats show: the invariant, facts, node views, the curve of suspicion.
+//! What heartbeats show: node views and the curve of suspicion.
+
+mod free_play;
+mod scene;
 
 use super::params::{self, Detector, GROW, MARGIN, STEP, THRESHOLD, TIMEOUT};
-use super::promises::Story;
 use super::rules::coming_allowed_us;
-use super::scene::earlier_threshold;
+use super::spec::{self, Story};
 use super::watch::{Heard, Watch};
-use super::{Heartbeats, Memory, Timer, free_play, promises};
+use super::{Heartbeats, Memory, Timer};
 use crate::common::text::{ms_or_seconds, percent, plural};
 use crate::failure_detectors::accrual::phi;
-use crate::failure_detectors::classes::{self, is_alive};
+use crate::failure_detectors::{classes, show};
 use engine::check::statistics::Histogram;
 use engine::sim::free_play::FreePlay;
 use engine::sim::scene::{Board, Gauge, Scene, Seats, Staging};
 use engine::sim::series::number;
 use engine::sim::{
-    Assumption, Bindings, Cell, Cluster, Curve, Drawn, Exhibit, Fact, Guide, GuideKind, Invariant,
-    Ledger, LedgerRow, Liveness, NodeId, NodeView, Observation, Observe, Params, Point, Role,
-    Scale, Series, Tone, Trace, Transition, Tuning,
+    Assumption, Cell, Cluster, Curve, Drawn, Exhibit, Fact, Guide, GuideKind, Invariant, Ledger,
+    LedgerRow, Liveness, NodeId, NodeView, Observe, Params, Point, Role, Scale, Series, Tone,
+    Trace, Transition, Tuning,
 };
-
-type Seen<'a> = Observation<'a, Heartbeats>;
+use scene::earlier_threshold;
 
 impl Observe for Heartbeats {
     const TUNING: Tuning = params::TUNING;
-    const INVARIANTS: &'static [Invariant<Self>] = &[Invariant {
-        name: "stale-ignored",
-        sentence: "A crashed node is not trusted again because of a heartbeat that is slower than all before it by an interval plus the safety margin.",
-        check: |_, story| story.stale_ignored(),
-    }];
-    const FACTS: &'static [Fact<Self>] = FACTS;
+    const INVARIANTS: &'static [Invariant<Self>] = spec::INVARIANTS;
+    const FACTS: &'static [Fact<Self>] = spec::FACTS;
     const FREE_PLAY: Option<FreePlay<Self>> =
         Some(FreePlay::new(free_play::consequence, free_play::next_work));
-    const ASSUMPTIONS: &'static [Assumption] = promises::ASSUMPTIONS;
-    const LIVENESS: &'static [Liveness] = promises::LIVENESS;
+    const ASSUMPTIONS: &'static [Assumption] = spec::ASSUMPTIONS;
+    const LIVENESS: &'static [Liveness] = spec::LIVENESS;
 
     fn observe(story: &mut Story, seen: &Transition<'_, Self>) {
         story.take_in(seen);
@@ -40,7 +37,7 @@ impl Observe for Heartbeats {
 
     fn role(_: &(), memory: &Memory) -> Role {
         let nodes = u16::try_from(memory.watches.len()).unwrap_or(0);
-        classes::role(&classes::suspected::<Self>(memory, nodes).collect::<Vec<_>>())
+        show::role(&classes::suspected::<Self>(memory, nodes).collect::<Vec<_>>())
     }
     fn view(cluster: &Cluster<'_, Self>, node: NodeId) -> NodeView {
         let Some(memory) = cluster.memory(node) else { return NodeView::default() };
@@ -81,10 +78,10 @@ impl Observe for Heartbeats {
         .countdown(Timer::Silence(first))
     }
     fn gauges(cluster: &Cluster<'_, Self>, _: &Self::Ghost) -> Vec<Gauge> {
-        super::scene::gauges(cluster)
+        scene::gauges(cluster)
     }
     fn staging(nodes: u16, _: &Params) -> Staging {
-        let others = nodes.saturating_sub(1).clamp(1, super::scene::OTHERS_SHOWN);
+        let others = nodes.saturating_sub(1).clamp(1, scene::OTHERS_SHOWN);
         let board = if nodes == 2 { Board::Below(50) } else { Board::None };
         let height = 33 * others;
         let seats =
@@ -92,7 +89,7 @@ impl Observe for Heartbeats {
         Staging::default().board(board).seats(seats).grows(true).has_knobs(true)
     }
     fn scene(cluster: &Cluster<'_, Self>, _: &Story, trace: &Trace, now_us: u64) -> Scene {
-        super::scene::scene(cluster, trace, now_us)
+        scene::scene(cluster, trace, now_us)
     }
     fn exhibits(cluster: &Cluster<'_, Self>, story: &Story, trace: &Trace) -> Vec<Exhibit> {
         let observer = cluster.up().next().map(|(node, _, memory)| Observer {
@@ -105,144 +102,11 @@ impl Observe for Heartbeats {
             Exhibit::Series(suspicion(cluster, observer.as_ref())),
             quality(observer.as_ref()).into(),
             Exhibit::Series(other_timeouts(observer.as_ref())),
-            classes::classes(cluster, &story.wronged).into(),
-            Exhibit::Intervals(classes::suspicions(cluster, trace)),
+            show::classes(cluster, &story.wronged).into(),
+            Exhibit::Intervals(show::suspicions(cluster, trace)),
             trade_off(observer.as_ref(), cluster.params().us(params::INTERVAL)).into(),
         ]
     }
-}
-
-/// In this step the node that acted changed its mind about another in such a way.
-fn changed<'a>(
-    seen: &Seen<'a>,
-    is_it: impl Fn(&Watch, &Watch) -> bool,
-) -> Option<(NodeId, NodeId, &'a Watch)> {
-    let acted = seen.acted()?;
-    let (before, after) = (acted.before.volatile.as_ref()?, acted.after.volatile.as_ref()?);
-    let mut watches = (0u16..).map(NodeId).zip(before.watches.iter().zip(&after.watches));
-    let (other, (_, watch)) = watches.find(|(_, (before, after))| is_it(before, after))?;
-    Some((acted.node, other, watch))
-}
-
-fn of_two(node: NodeId, other: NodeId) -> Bindings {
-    Bindings::nodes([node, other]).with("node", node).with("other", other)
-}
-
-/// In this step a node came to suspect another; whom, and after how much silence.
-fn newly_suspected(seen: &Seen<'_>) -> Option<(NodeId, NodeId, u64)> {
-    let (node, other, _) = changed(seen, |before, after| {
-        before.suspected_us.is_none() && after.suspected_us.is_some()
-    })?;
-    // A stale heartbeat may have arrived in this step, so what counts is the silence before it.
-    let acted = seen.acted()?;
-    let watch = acted.before.volatile.as_ref()?.watches.get(other.index())?;
-    Some((node, other, watch.silence_us(seen.world().monotonic_us(node))))
-}
-
-/// In this step a node came to suspect another that has crashed, after a silence in this range.
-fn noticed(seen: &Seen<'_>, is_it: impl Fn(u64) -> bool) -> Option<Bindings> {
-    let (node, other, silence_us) = newly_suspected(seen)?;
-    let is_right = !is_alive(seen, other) && is_it(silence_us);
-    is_right.then(|| of_two(node, other).with("silence", ms_or_seconds(silence_us as f64)))
-}
-
-/// In this step a node came to trust another again.
-fn trusted_again(seen: &Seen<'_>, is_up: bool) -> Option<Bindings> {
-    let (node, other, _) = changed(seen, |before, after| {
-        before.suspected_us.is_some() && after.suspected_us.is_none()
-    })?;
-    (is_alive(seen, other) == is_up).then(|| of_two(node, other))
-}
-
-const FACTS: &[Fact<Heartbeats>] = &[
-    Fact::milestone(
-        "suspected-live",
-        "Node {node} suspects node {other}, which is up, after {silence} of silence.",
-        |seen| {
-            let (node, other, silence_us) = newly_suspected(seen)?;
-            is_alive(seen, other)
-                .then(|| of_two(node, other).with("silence", ms_or_seconds(silence_us as f64)))
-        },
-    ),
-    Fact::milestone(
-        "crash-noticed",
-        "Node {node} suspects node {other}, which has crashed, after {silence} of silence.",
-        |seen| noticed(seen, |_| true),
-    ),
-    Fact::detail(
-        "noticed-in-500",
-        "Node {node} notices within 500 ms of silence that node {other} has crashed.",
-        |seen| noticed(seen, |silence_us| silence_us <= 500_000),
-    ),
-    Fact::milestone(
-        "all-noticed",
-        "Every node that is up suspects every node that has crashed.",
-        |seen| Some(Bindings::default().with("crashed", classes::all_noticed(seen)?)),
-    ),
-    Fact::milestone(
-        "slow-to-notice",
-        "Node {node} took at least ten heartbeats to notice that node {other} had crashed.",
-        |seen| {
-            let interval_us = seen.params().us(params::INTERVAL);
-            // Silence from before a change can't be counted in the new interval.
-            let unchanged_us = seen.time_us().saturating_sub(seen.ghost().interval_since_us);
-            noticed(seen, |silence_us| silence_us.min(unchanged_us) >= 10 * interval_us)
-        },
-    ),
-    Fact::detail("trusted-again", "Node {node} trusts node {other} again.", |seen| {
-        trusted_again(seen, true)
-    }),
-    Fact::milestone("dead-trusted", "Node {node} trusts crashed node {other} again.", |seen| {
-        trusted_again(seen, false)
-    }),
-    Fact::milestone(
-        "each-other",
-        "Nodes {node} and {other} suspect each other, and both are up.",
-        |seen| classes::each_other(seen).map(|(one, other)| of_two(one, other)),
-    ),
-    Fact::milestone(
-        "suspects-all",
-        "Node {node} suspects all others, and all of them are up.",
-        |seen| classes::suspects_all(seen).map(Bindings::node),
-    ),
-    Fact::milestone(
-        "mistakes-10",
-        "Node {node} has suspected node {other} ten times by mistake.",
-        |seen| {
-            let tenth =
-                |before: &Watch, after: &Watch| before.mistakes < 10 && after.mistakes >= 10;
-            changed(seen, tenth).map(|(node, other, _)| of_two(node, other))
-        },
-    ),
-    Fact::milestone(
-        "steady",
-        "Node {node} has heard 300 heartbeats from node {other} without suspecting it.",
-        |seen| {
-            let reached =
-                |before: &Watch, after: &Watch| before.in_a_row < 300 && after.in_a_row >= 300;
-            changed(seen, reached).map(|(node, other, _)| of_two(node, other))
-        },
-    ),
-    Fact::detail(
-        "long-trusted",
-        "Node {node} has heard 300 heartbeats or more from node {other} without a mistake, and would notice a crash after {ms} ms of silence.",
-        long_trusted,
-    ),
-];
-
-/// After this many heartbeats in a row, a node has been trusted for long.
-pub const LONG_STREAK: u32 = 300;
-
-/// Both sides of a detector's setting, at the 300th heartbeat in a row and at every hundredth after it.
-fn long_trusted(seen: &Seen<'_>) -> Option<Bindings> {
-    let (node, other, watch) = changed(seen, |before, after| {
-        let count = after.in_a_row;
-        count != before.in_a_row && count >= LONG_STREAK && count.is_multiple_of(100)
-    })?;
-
-    // A timeout that was cut a moment ago gets no credit for gaps that it would not have survived.
-    let covers_gaps = watch.allowed_us.cast_signed() >= watch.gaps.longest_us();
-    covers_gaps.then(|| of_two(node, other).with("ms", (watch.allowed_us + 500) / 1_000))
 }
 
 /// The node through whose eyes the exhibits look: the first that is up.

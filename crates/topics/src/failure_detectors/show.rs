@@ -1,0 +1,134 @@
+//! What the detectors show: roles, opinions of each other, classes, and suspicions on the stage.
+
+use super::classes::{Suspects, Wronged, accusers, is_alive};
+use crate::common::roles;
+use engine::sim::scene::{Look, Symbol};
+use engine::sim::{
+    Cell, Cluster, Intervals, Ledger, LedgerRow, NodeId, Protocol, Role, Status, Tone, Trace, list,
+};
+
+/// The color of a suspicion. It is red only if the suspect is alive.
+fn suspicion_tone<P: Protocol>(cluster: &Cluster<'_, P>, suspect: NodeId) -> Tone {
+    if cluster.status(suspect) == Status::Down { Tone::Candidate } else { Tone::Bad }
+}
+
+/// The look of a node with these suspects.
+pub fn suspecting<P: Protocol>(
+    cluster: &Cluster<'_, P>,
+    suspects: impl Iterator<Item = NodeId>,
+) -> Look {
+    let tones = suspects.map(|suspect| suspicion_tone(cluster, suspect));
+    let worst = tones.max_by_key(|tone| *tone == Tone::Bad);
+    Look::default().tone(worst).symbol(worst.map(|_| Symbol::Question))
+}
+
+/// Words for the suspects that have not crashed, if there are any. They go on from the node's role,
+/// which names its suspects.
+pub fn false_positives<P: Protocol>(
+    cluster: &Cluster<'_, P>,
+    suspects: impl Iterator<Item = NodeId>,
+) -> Option<String> {
+    match Vec::from_iter(suspects.filter(|node| cluster.status(*node) != Status::Down))[..] {
+        [] => None,
+        [one] => Some(format!("but node {one} is alive")),
+        ref all => Some(format!("but {} of them are alive", all.len())),
+    }
+}
+
+/// The role of a node that suspects these.
+pub fn role(suspected: &[NodeId]) -> Role {
+    let suspects = |label| Role::member("suspects", "S", Tone::Candidate).named(label);
+    match suspected {
+        [] => Role::member("trusts all", "T", Tone::Follower),
+        [one] => suspects(format!("suspects node {one}")),
+        [one, other] => suspects(format!("suspects {one} and {other}")),
+        [..] => suspects(format!("suspects {} nodes", suspected.len())),
+    }
+}
+
+/// Lanes of who suspected whom, and when.
+pub fn suspicions<P: Suspects>(cluster: &Cluster<'_, P>, trace: &Trace) -> Intervals {
+    let caption = "When each node suspected others, as far back as the diagram reaches.";
+    roles::intervals(cluster.world(), trace, "Suspicions over time", caption, |role| {
+        role.tone == Tone::Bad
+    })
+}
+
+/// A table of who suspects whom.
+pub fn opinions<P: Suspects>(cluster: &Cluster<'_, P>) -> Ledger {
+    let row = |node: NodeId| {
+        let memory = cluster.memory(node);
+        let cell = |other: NodeId| match memory {
+            Some(memory) if other != node => {
+                let (is_suspected, is_up) = (P::suspects(memory, other), is_alive(cluster, other));
+                let (text, verb) =
+                    if is_suspected { ("✗", "suspects") } else { ("✓", "trusts") };
+                let truth = if is_up { "is up" } else { "is down" };
+                let tone = if is_suspected == is_up { Tone::Bad } else { Tone::Good };
+                Cell::new(text)
+                    .tone(tone)
+                    .hint(format!("node {node} {verb} node {other}, which {truth}"))
+            }
+            _ => Cell::default(),
+        };
+        let note = if memory.is_some() { "" } else { "down" };
+        LedgerRow::new(format!("node {node}")).note(note).cells(cluster.ids().map(cell))
+    };
+    Ledger::new(
+        "Who suspects whom",
+        "A row for each node: ✓ for those it trusts, ✗ for those it suspects. Red where it is wrong.",
+    )
+    .columns(cluster.ids().map(|id| format!("node {id}")))
+    .rows(cluster.ids().map(row))
+}
+
+/// A table of what the classes demand, and whether this run has kept it so far.
+pub fn classes<P: Suspects>(cluster: &Cluster<'_, P>, wronged: &Wronged) -> Ledger {
+    let observers = cluster.up().count();
+    let (alive, down): (Vec<NodeId>, Vec<NodeId>) =
+        cluster.ids().partition(|node| is_alive(cluster, *node));
+    let unnoticed = || down.iter().filter(move |node| accusers(cluster, **node) < observers);
+    let suspected = || alive.iter().filter(move |node| accusers(cluster, **node) > 0);
+    let spared = alive.iter().find(|node| !wronged.contains(*node));
+    let kept = |is_kept: bool, otherwise: &str| {
+        let (text, tone) = if is_kept { ("yes", Tone::Good) } else { (otherwise, Tone::Bad) };
+        Cell::new(text).tone(tone)
+    };
+    Ledger::new(
+        "Completeness and accuracy",
+        "What the classes P, S, ◇P, and ◇S demand, and whether it holds in this run. What holds now may still be broken.",
+    )
+    .columns(["so far"])
+    .rows([
+        LedgerRow::new("strong completeness")
+            .note("all classes: every crashed node is suspected by all")
+            .cell(kept(unnoticed().next().is_none(), "not yet").hint(format!(
+                "crashed, and not suspected by all: {}",
+                list(unnoticed(), "none")
+            ))),
+        LedgerRow::new("strong accuracy")
+            .note("P: nobody is suspected before it crashes")
+            .cell(
+                kept(wronged.is_empty(), "broken")
+                    .hint(format!("suspected while up: {}", list(wronged, "none"))),
+            ),
+        LedgerRow::new("weak accuracy")
+            .note("S: some node that stays up is never suspected")
+            .cell(
+                kept(spared.is_some(), "broken")
+                    .hint(format!("never suspected, for example: {}", list(spared, "none"))),
+            ),
+        LedgerRow::new("eventual strong accuracy")
+            .note("◇P: from some moment on, nobody who is up is suspected")
+            .cell(
+                kept(suspected().next().is_none(), "not yet")
+                    .hint(format!("suspected now, and up: {}", list(suspected(), "none"))),
+            ),
+        LedgerRow::new("eventual weak accuracy")
+            .note("◇S: from some moment on, one of those who are up is not suspected")
+            .cell(
+                kept(suspected().count() < alive.len(), "not yet")
+                    .hint(format!("suspected now, and up: {}", list(suspected(), "none"))),
+            ),
+    ])
+}
