@@ -2,11 +2,8 @@
 //! facts. Knows no protocol: each says what its nodes were given, where they are and what they
 //! decided.
 
-use super::past::Past;
-use engine::sim::{
-    Actor, Assumption, Bindings, Cast, Cluster, Fact, Figure, Invariant, Liveness, NodeId,
-    Observation, Observe, ParamSpec, Params, Role, Tone, World,
-};
+use super::spec::past::Past;
+use engine::sim::{Actor, Cast, Cluster, Figure, NodeId, Observe, ParamSpec, Params, Role, Tone};
 
 /// A value: 0 or 1.
 pub type Bit = u8;
@@ -47,42 +44,6 @@ pub fn input(pattern: usize, node: NodeId) -> Bit {
     u8::from(pattern >> digit & 1 == 1)
 }
 
-/// The two safety properties of consensus.
-pub const fn invariants<P: Consensus>() -> [Invariant<P>; 2] {
-    [
-        Invariant {
-            name: "agreement",
-            sentence: "No two nodes decide different values.",
-            check: |_, past| past.agreement(),
-        },
-        Invariant {
-            name: "validity",
-            sentence: "Whatever a node decides was the input of some node.",
-            check: |_, past| past.validity(),
-        },
-    ]
-}
-
-/// The name of the promise that all decide.
-pub const TERMINATION: &str = "termination";
-
-/// Consensus's liveness property, with the time that it allows.
-pub const fn termination<P: Consensus>(within_us: fn(&Params, u16) -> u64) -> Liveness {
-    Liveness::new(TERMINATION, "Every running node decides.", within_us, |world: &World| {
-        world.cluster::<P>().up().all(|(_, disk, _)| P::decided(disk).is_some())
-    })
-    .holding_up_work()
-}
-
-/// A paper's model. A node that comes back with its disk gets the messages that it missed, so it was only
-/// slow. One that comes back without it can contradict itself.
-pub const fn model(paper: &'static str) -> [Assumption; 2] {
-    [
-        Assumption::durable_disks(paper).only(&["agreement", TERMINATION]),
-        Assumption::reliable_links(paper).only(&[TERMINATION]),
-    ]
-}
-
 /// All decisions: the node, the value, the round.
 pub fn decisions<P: Consensus>(
     cluster: &Cluster<'_, P>,
@@ -90,70 +51,6 @@ pub fn decisions<P: Consensus>(
     cluster
         .ids()
         .filter_map(|id| P::decided(cluster.disk(id)?).map(|(value, round)| (id, value, round)))
-}
-
-/// `first-decided`.
-pub const fn first_decided<P: Consensus>() -> Fact<P> {
-    Fact::milestone(
-        "first-decided",
-        "Node {node} is the first to decide: {value}, in round {round}.",
-        |seen| {
-            let acted = seen.acted()?;
-            let (value, round) = P::decided(&acted.after.stable)?;
-            let is_first =
-                P::decided(&acted.before.stable).is_none() && decisions(seen).count() == 1;
-            is_first
-                .then(|| Bindings::nodes([acted.node]).with("value", value).with("round", round))
-        },
-    )
-}
-
-/// `decided-0`.
-pub const fn decided_0<P: Consensus>() -> Fact<P> {
-    Fact::milestone("decided-0", "Node {node} has decided 0.", |seen| has_decided(seen, 0))
-}
-
-/// `decided-1`.
-pub const fn decided_1<P: Consensus>() -> Fact<P> {
-    Fact::milestone("decided-1", "Node {node} has decided 1.", |seen| has_decided(seen, 1))
-}
-
-fn has_decided<P: Consensus>(seen: &Observation<'_, P>, wanted: Bit) -> Option<Bindings> {
-    let (node, ..) = decisions(seen).find(|(_, value, _)| *value == wanted)?;
-    Some(Bindings::nodes([node]))
-}
-
-/// `all-decided`.
-pub const fn all_decided<P: Consensus>() -> Fact<P> {
-    Fact::milestone("all-decided", "All {up} nodes that are up have decided {value}.", |seen| {
-        let mut values = seen.up().map(|(_, node, _)| P::decided(node).map(|(value, _)| value));
-        let first = values.next()??;
-        values
-            .all(|value| value == Some(first))
-            .then(|| Bindings::default().with("value", first).with("up", seen.up().count()))
-    })
-}
-
-/// `disagreement`.
-pub const fn disagreed<P: Consensus>() -> Fact<P> {
-    Fact::milestone(
-        "disagreement",
-        "Node {node} decided {value}, and node {other} decided {other_value}.",
-        |seen| {
-            let (node, other) = seen.ghost().disagreement()?;
-            let about = Bindings::nodes([node, other]).with("value", 0);
-            Some(about.with("other", other).with("other_value", 1))
-        },
-    )
-}
-
-/// Some node has reached round `ROUND`, and none has decided.
-pub const fn undecided_in<const ROUND: u32, P: Consensus>(name: &'static str) -> Fact<P> {
-    Fact::milestone(name, "Round {round} has begun, and nobody has decided.", |seen| {
-        let has_begun = seen.up().any(|(_, node, _)| P::round(node) >= ROUND);
-        (has_begun && decisions(seen).next().is_none())
-            .then(|| Bindings::default().with("round", ROUND))
-    })
 }
 
 /// Marks every node that has decided otherwise than another.

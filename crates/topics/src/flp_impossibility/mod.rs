@@ -3,14 +3,16 @@
 
 pub mod ben_or;
 pub mod chandra_toueg;
-mod configurations;
 mod consensus;
-mod free_play;
-mod past;
+mod show {
+    pub mod configurations;
+    pub mod free_play;
+}
+mod spec;
 
-use super::{Entry, Topic};
-pub use configurations::decision;
+use crate::{Entry, Topic};
 use engine::sim::{Conditions, Erased, ExhibitKind, Latency};
+pub use spec::decision;
 
 /// Latencies that differ enough for messages to overtake each other: the asynchronous model
 /// promises no order.

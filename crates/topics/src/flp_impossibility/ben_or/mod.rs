@@ -17,19 +17,18 @@
 //! A node that decides tells all others and stops, where the paper's goes on voting; and one that
 //! is restarted goes on from its disk, where the paper's stays down.
 
-mod free_play;
-mod game;
-mod promises;
+mod params;
 mod rules;
-mod scene;
 mod show;
-mod tallies;
+mod spec;
 
 use super::consensus::{self, Bit, Consensus};
-use super::past::Past;
-use crate::common::fit::keep_majority_correct;
-use engine::sim::tuning::{Changed, SIZE, Settings};
-use engine::sim::{Context, Env, Never, Node, NodeId, ParamSpec, Params, Protocol, Tuning, params};
+use super::spec::past::Past;
+use engine::sim::{
+    Context, Env, MessageKind, Messages, Never, Node, NodeId, ParamSpec, Params, Protocol, Tone,
+    list,
+};
+use params::{FLIP_COIN, INPUTS};
 
 /// The protocol.
 pub struct BenOr;
@@ -104,37 +103,64 @@ pub enum Message {
     },
 }
 
-params! {
-    INPUTS: Choices = consensus::INPUTS;
+// A kind for each value, so that the moving marks show it.
+const REPORT_0: MessageKind = report("Report 0", "R0", 0);
+const REPORT_1: MessageKind = report("Report 1", "R1", 1);
+const PROPOSAL_0: MessageKind = proposal("Proposal 0", "P0", 0);
+const PROPOSAL_1: MessageKind = proposal("Proposal 1", "P1", 1);
+const NO_PROPOSAL: MessageKind = MessageKind::request(
+    "Proposal ?",
+    "P?",
+    Tone::Candidate,
+    "(2, r, ?): neither value was reported by more than half of all nodes.",
+);
+const DECIDED_0: MessageKind = decided("Decided 0", "D0");
+const DECIDED_1: MessageKind = decided("Decided 1", "D1");
 
-    /// A node proceeds once it has the votes of all but t nodes, its own included. That takes at
-    /// least 2t + 1 nodes.
-    TOLERATED = tolerated("Crashes tolerated (t)"): 1..=3;
-
-    /// Sooner or later a random value breaks every tie. Without this rule a node takes the value of
-    /// the alphabetically first node that it heard, and a scheduler can keep the cluster undecided
-/// forever.
-    FLIP_COIN = flip_coin("Flip a coin when nobody proposes"): rule against "bivalent-20";
-
-    /// A value is proposed only if more than half of all nodes reported it, so no two values are
-    /// proposed in one round. Without this rule more than half of the reports that arrived are
-    /// enough.
-    MAJORITY_OF_ALL = majority_of_all("Require a majority of all nodes"): rule protects "agreement";
-
-    /// A node that sees a single proposal adopts its value, since another node may have decided it.
-    /// Without this rule it ignores the proposal.
-    ADOPT_PROPOSAL = adopt_proposal("Adopt what somebody proposes"): rule protects "agreement";
-
-    /// Out of more than t proposals every node sees at least one, whichever votes it waits
-    /// for. Without this rule a single proposal is enough.
-    MORE_THAN_T = more_than_t("Decide on more than t proposals"): rule protects "agreement";
+const fn report(name: &'static str, short: &'static str, value: Bit) -> MessageKind {
+    let help = "(1, r, x): the sender's value in this round.";
+    MessageKind::request(name, short, Tone::Series(value), help)
+}
+const fn proposal(name: &'static str, short: &'static str, value: Bit) -> MessageKind {
+    let help = "(2, r, v, D): more than half of all nodes reported v in this round.";
+    MessageKind::request(name, short, Tone::Series(value), help)
+}
+const fn decided(name: &'static str, short: &'static str) -> MessageKind {
+    MessageKind::request(name, short, Tone::Good, "The sender has decided, and stops.")
 }
 
-const TUNING: Tuning = Tuning::new(&[SIZE, "tolerated", "inputs"]).with_fit(fit);
+impl Messages for Message {
+    const KINDS: &'static [MessageKind] =
+        &[REPORT_0, REPORT_1, PROPOSAL_0, PROPOSAL_1, NO_PROPOSAL, DECIDED_0, DECIDED_1];
 
-fn fit(settings: &mut Settings, changed: Changed) -> Result<(), String> {
-    keep_majority_correct(settings, changed, TOLERATED.index());
-    Ok(())
+    fn kind(&self) -> &'static MessageKind {
+        match self {
+            Message::Report { value: 0, .. } => &REPORT_0,
+            Message::Report { .. } => &REPORT_1,
+            Message::Proposal { value: Some(0), .. } => &PROPOSAL_0,
+            Message::Proposal { value: Some(_), .. } => &PROPOSAL_1,
+            Message::Proposal { value: None, .. } => &NO_PROPOSAL,
+            Message::Decided { value: 0, .. } => &DECIDED_0,
+            Message::Decided { .. } => &DECIDED_1,
+        }
+    }
+    fn describe(&self) -> String {
+        match self {
+            Message::Report { round, value } => format!("Report {value} of round {round}"),
+            Message::Proposal { round, value } => {
+                format!("Proposal {} of round {round}", value_words(*value))
+            }
+            Message::Decided { round, value } => format!("Decided {value} in round {round}"),
+        }
+    }
+    fn label(&self) -> String {
+        match self {
+            Self::Report { value, .. } => format!("I hold {value}"),
+            Self::Proposal { value: Some(value), .. } => format!("I propose {value}"),
+            Self::Proposal { value: None, .. } => "No majority".to_owned(),
+            Self::Decided { value, .. } => format!("Decided {value}"),
+        }
+    }
 }
 
 impl Consensus for BenOr {
@@ -161,7 +187,7 @@ impl Protocol for BenOr {
     type Command = Never;
     type Ghost = Past;
 
-    const PARAMS: &'static [ParamSpec] = PARAMS;
+    const PARAMS: &'static [ParamSpec] = params::PARAMS;
 
     fn is_reliable(_: &Message) -> bool {
         true
@@ -200,4 +226,8 @@ impl Protocol for BenOr {
     fn on_timer(_: &mut Node<'_, Self>, timer: Never, _: &mut Context<'_, Self>) {
         match timer {}
     }
+}
+
+fn value_words(value: Option<Bit>) -> String {
+    list(value, "?")
 }

@@ -1,9 +1,7 @@
 //! The rules of protocol A, a function each.
 
-use super::{
-    ADOPT_PROPOSAL, BenOr, FLIP_COIN, MAJORITY_OF_ALL, MORE_THAN_T, Message, Phase, Stable,
-    TOLERATED, Vote,
-};
+use super::params::{ADOPT_PROPOSAL, FLIP_COIN, MAJORITY_OF_ALL, MORE_THAN_T, TOLERATED};
+use super::{BenOr, Message, Phase, Stable, Vote};
 use crate::flp_impossibility::consensus::Bit;
 use engine::sim::{Context, Params};
 

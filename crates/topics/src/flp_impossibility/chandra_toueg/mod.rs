@@ -17,21 +17,20 @@
 //! a crashed process stays down; here a node that is restarted goes on from
 //! its disk. What a node sends itself counts immediately.
 
-mod detector;
-mod facts;
-mod free_play;
-mod promises;
+mod params;
 mod rules;
-mod scene;
 mod show;
+mod spec;
 
 use super::consensus::{self, Bit, Consensus};
-use super::past::Past;
-pub use detector::Detector;
-use engine::sim::tuning::SIZE;
+use super::spec::past::Past;
 use engine::sim::{
-    Context, Env, Never, Node, NodeId, ParamSpec, Protocol, TimerInfo, Timers, Tuning, params,
+    Context, Env, MessageKind, Messages, Never, Node, NodeId, ParamSpec, Protocol, TimerInfo,
+    Timers, Tone,
 };
+use params::INPUTS;
+use rules::detector;
+pub use rules::detector::Detector;
 
 /// The protocol.
 pub struct ChandraToueg;
@@ -120,6 +119,73 @@ pub enum Message {
     },
 }
 
+// A kind for each value, so that the moving marks show it.
+const ESTIMATE_0: MessageKind = estimate("Estimate 0", "E0", 0);
+const ESTIMATE_1: MessageKind = estimate("Estimate 1", "E1", 1);
+const PROPOSAL_0: MessageKind = proposal("Proposal 0", "P0", 0);
+const PROPOSAL_1: MessageKind = proposal("Proposal 1", "P1", 1);
+const ACK: MessageKind =
+    MessageKind::reply("Ack", "ack", Tone::Good, "Phase 3: the sender has adopted the proposal.");
+const NACK: MessageKind =
+    MessageKind::reply("Nack", "no", Tone::Bad, "Phase 3: the sender suspects the coordinator.");
+const ALIVE: MessageKind = MessageKind::request(
+    "Alive",
+    "up",
+    Tone::Neutral,
+    "The sender is alive: for the failure detectors.",
+);
+const DECIDE_0: MessageKind = decide("Decide 0", "D0");
+const DECIDE_1: MessageKind = decide("Decide 1", "D1");
+
+const fn estimate(name: &'static str, short: &'static str, value: Bit) -> MessageKind {
+    let help = "Phase 1: the sender's estimate, and the round in which it adopted it.";
+    MessageKind::request(name, short, Tone::Series(value), help)
+}
+const fn proposal(name: &'static str, short: &'static str, value: Bit) -> MessageKind {
+    let help = "Phase 2: what the coordinator proposes to adopt.";
+    MessageKind::request(name, short, Tone::Series(value), help)
+}
+const fn decide(name: &'static str, short: &'static str) -> MessageKind {
+    let help = "A majority has adopted this value. Each node passes the news on once.";
+    MessageKind::request(name, short, Tone::Good, help)
+}
+
+impl Messages for Message {
+    const KINDS: &'static [MessageKind] =
+        &[ESTIMATE_0, ESTIMATE_1, PROPOSAL_0, PROPOSAL_1, ACK, NACK, ALIVE, DECIDE_0, DECIDE_1];
+
+    fn kind(&self) -> &'static MessageKind {
+        match self {
+            Message::Round { body, .. } => match body {
+                Body::Estimate { value: 0, .. } => &ESTIMATE_0,
+                Body::Estimate { .. } => &ESTIMATE_1,
+                Body::Proposal { value: 0 } => &PROPOSAL_0,
+                Body::Proposal { .. } => &PROPOSAL_1,
+                Body::Ack => &ACK,
+                Body::Nack => &NACK,
+            },
+            Message::Alive => &ALIVE,
+            Message::Decide { value: 0, .. } => &DECIDE_0,
+            Message::Decide { .. } => &DECIDE_1,
+        }
+    }
+    fn describe(&self) -> String {
+        match self {
+            Message::Round { round, body } => format!("{} of round {round}", body_words(body)),
+            Message::Alive => "Alive".to_owned(),
+            Message::Decide { round, value } => format!("Decide {value} in round {round}"),
+        }
+    }
+
+    fn label(&self) -> String {
+        match self {
+            Message::Round { body: Body::Ack, .. } => "Adopted".to_owned(),
+            Message::Round { body: Body::Nack, .. } => "I suspect you".to_owned(),
+            _ => self.kind().name.to_owned(),
+        }
+    }
+}
+
 /// What nodes wait for.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Timer {
@@ -162,45 +228,6 @@ const SILENCES: [TimerInfo; 7] = [
     TimerInfo { name: "silence of node 6", action: "suspect node 6" },
 ];
 
-params! {
-    INPUTS: Choices = consensus::INPUTS;
-
-    /// How often a node tells all others that it is alive.
-    HEARTBEAT = heartbeat_ms("Heartbeat every"): 10..=1_000 ms, default 100;
-
-    /// A node that has been silent for this long is suspected of having crashed.
-    PATIENCE = patience_ms("Timeout (Δ)"): 10..=5_000 ms, step 10, default 250;
-
-    /// How much longer the detector waits for a node that it suspected by mistake. At 0 it learns
-    /// nothing.
-    PATIENCE_STEP = patience_step_ms("Longer timeout after a mistake"):
-        0..=1_000 ms, step 10, default 50;
-
-    /// Some node of any majority knows what an earlier majority adopted. Without this rule a
-    /// coordinator proposes its own estimate.
-    ASK_MAJORITY = ask_majority("Ask a majority before proposing"): rule protects "agreement";
-
-    /// The estimate with the largest timestamp is the one that may have been decided. Without this
-    /// rule the coordinator takes that of the highest-numbered node it heard.
-    LARGEST_TIMESTAMP = largest_timestamp("Propose the estimate adopted last"):
-        rule protects "agreement";
-
-    /// Every later coordinator hears of a value that a majority has adopted. Without this rule a
-    /// coordinator decides as soon as it has proposed.
-    MAJORITY_OF_ACKS = majority_of_acks("Decide when a majority has adopted"):
-        rule protects "agreement";
-
-    /// A node that suspects the coordinator says so and goes on to the next round. Without this
-    /// rule a single crash of a coordinator holds all of them up forever.
-    SUSPECT = suspect("Give up a coordinator that is suspected"): rule against "held-up";
-}
-
-const TUNING: Tuning = Tuning::new(&[SIZE, "patience_ms", "heartbeat_ms", "inputs"]).with_live(&[
-    "heartbeat_ms",
-    "patience_ms",
-    "patience_step_ms",
-]);
-
 impl Consensus for ChandraToueg {
     fn input(stable: &Stable) -> Bit {
         stable.input
@@ -221,7 +248,7 @@ impl Protocol for ChandraToueg {
     type Command = Never;
     type Ghost = Past;
 
-    const PARAMS: &'static [ParamSpec] = PARAMS;
+    const PARAMS: &'static [ParamSpec] = params::PARAMS;
 
     /// The next heartbeat says the same as a lost one, and they would pile up at a crashed node.
     fn is_reliable(message: &Message) -> bool {
@@ -265,5 +292,14 @@ impl Protocol for ChandraToueg {
                 rules::go_on(node, cx);
             }
         }
+    }
+}
+
+fn body_words(body: &Body) -> String {
+    match body {
+        Body::Estimate { value, ts } => format!("Estimate {value} with ts {ts}"),
+        Body::Proposal { value } => format!("Proposal {value}"),
+        Body::Ack => "Ack".to_owned(),
+        Body::Nack => "Nack".to_owned(),
     }
 }

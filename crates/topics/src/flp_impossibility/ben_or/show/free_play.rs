@@ -1,19 +1,19 @@
 //! What a fault does to Ben-Or's protocol: the others decide, or a node waits for votes. A cut or a
 //! crash only delays its messages.
 
-use super::rules::tolerated;
-use super::show::now;
 use super::tallies::{Step, vote};
-use super::{BenOr, Message, Phase, Stable};
 use crate::common::absence::{absent, named, present};
+use crate::flp_impossibility::ben_or::rules::tolerated;
+use crate::flp_impossibility::ben_or::spec::{Nodes, can_deliver, now};
+use crate::flp_impossibility::ben_or::{BenOr, Message, Phase, Stable};
 use crate::flp_impossibility::consensus::{Bit, decisions};
-use crate::flp_impossibility::free_play::{decision, too_late, undecided};
-use crate::flp_impossibility::past::Past;
+use crate::flp_impossibility::show::free_play::{decision, too_late};
+use crate::flp_impossibility::spec::past::Past;
+use crate::flp_impossibility::spec::undecided;
 use engine::sim::free_play::{Aftermath, Fault, Work};
-use engine::sim::{Cluster, NodeId, Status};
+use engine::sim::{NodeId, Status};
 
 type After<'a> = Aftermath<'a, BenOr>;
-type Nodes<'a> = Cluster<'a, BenOr>;
 
 pub fn consequence(after: &After<'_>) -> Option<String> {
     // With a rule turned off nodes may disagree, which the lesson's captions tell.
@@ -35,16 +35,6 @@ pub fn consequence(after: &After<'_>) -> Option<String> {
 pub fn next_work(cluster: &Nodes<'_>, _: &Past) -> Work {
     let is_open = undecided(cluster).next().is_some() && can_deliver(cluster);
     if is_open { Work::Ongoing } else { Work::Over }
-}
-
-/// Whether a running node waits for votes, and none can arrive.
-pub fn is_blocked(cluster: &Nodes<'_>) -> bool {
-    undecided(cluster).next().is_some() && !can_deliver(cluster)
-}
-
-fn can_deliver(cluster: &Nodes<'_>) -> bool {
-    let world = cluster.world();
-    world.in_flight_unordered().any(|flight| !world.awaits_repair(flight))
 }
 
 pub fn needed(cluster: &Nodes<'_>) -> u16 {

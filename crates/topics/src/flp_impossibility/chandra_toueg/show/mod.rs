@@ -1,94 +1,22 @@
-//! What Chandra and Toueg's protocol shows: messages in words, node views, the tables of estimates
-//! and of suspicions.
+//! What Chandra and Toueg's protocol shows: node views, and the tables of estimates and of suspicions.
 
-use super::detector::{Detector, Opinion};
+mod free_play;
+mod scene;
+
+use super::rules::detector::{Detector, Opinion};
 use super::rules::{coordinator, now};
-use super::{Body, ChandraToueg, Message, Phase, Stable, Timer, facts, free_play, promises};
+use super::spec::{ASSUMPTIONS, PROGRESS, facts};
+use super::{Body, ChandraToueg, Message, Phase, Stable, Timer, body_words};
 use crate::flp_impossibility::consensus::{self, Bit, decision_words};
-use crate::flp_impossibility::past::Past;
+use crate::flp_impossibility::spec;
+use crate::flp_impossibility::spec::past::Past;
 use engine::sim::free_play::FreePlay;
 use engine::sim::scene::{Gauge, Scene, Seats, Staging};
 use engine::sim::{
     Assumption, Cast, Cell, Cluster, Exhibit, Fact, Invariant, Item, ItemKind, Items, Ledger,
-    LedgerRow, Liveness, MessageKind, Messages, NodeId, NodeView, Observe, Params, Role, Tone,
-    Trace, Transition, Tuning, list,
+    LedgerRow, Liveness, NodeId, NodeView, Observe, Params, Role, Tone, Trace, Transition, Tuning,
+    list,
 };
-
-// A kind for each value, so that the moving marks show it.
-const ESTIMATE_0: MessageKind = estimate("Estimate 0", "E0", 0);
-const ESTIMATE_1: MessageKind = estimate("Estimate 1", "E1", 1);
-const PROPOSAL_0: MessageKind = proposal("Proposal 0", "P0", 0);
-const PROPOSAL_1: MessageKind = proposal("Proposal 1", "P1", 1);
-const ACK: MessageKind =
-    MessageKind::reply("Ack", "ack", Tone::Good, "Phase 3: the sender has adopted the proposal.");
-const NACK: MessageKind =
-    MessageKind::reply("Nack", "no", Tone::Bad, "Phase 3: the sender suspects the coordinator.");
-const ALIVE: MessageKind = MessageKind::request(
-    "Alive",
-    "up",
-    Tone::Neutral,
-    "The sender is alive: for the failure detectors.",
-);
-const DECIDE_0: MessageKind = decide("Decide 0", "D0");
-const DECIDE_1: MessageKind = decide("Decide 1", "D1");
-
-const fn estimate(name: &'static str, short: &'static str, value: Bit) -> MessageKind {
-    let help = "Phase 1: the sender's estimate, and the round in which it adopted it.";
-    MessageKind::request(name, short, Tone::Series(value), help)
-}
-const fn proposal(name: &'static str, short: &'static str, value: Bit) -> MessageKind {
-    let help = "Phase 2: what the coordinator proposes to adopt.";
-    MessageKind::request(name, short, Tone::Series(value), help)
-}
-const fn decide(name: &'static str, short: &'static str) -> MessageKind {
-    let help = "A majority has adopted this value. Each node passes the news on once.";
-    MessageKind::request(name, short, Tone::Good, help)
-}
-
-impl Messages for Message {
-    const KINDS: &'static [MessageKind] =
-        &[ESTIMATE_0, ESTIMATE_1, PROPOSAL_0, PROPOSAL_1, ACK, NACK, ALIVE, DECIDE_0, DECIDE_1];
-
-    fn kind(&self) -> &'static MessageKind {
-        match self {
-            Message::Round { body, .. } => match body {
-                Body::Estimate { value: 0, .. } => &ESTIMATE_0,
-                Body::Estimate { .. } => &ESTIMATE_1,
-                Body::Proposal { value: 0 } => &PROPOSAL_0,
-                Body::Proposal { .. } => &PROPOSAL_1,
-                Body::Ack => &ACK,
-                Body::Nack => &NACK,
-            },
-            Message::Alive => &ALIVE,
-            Message::Decide { value: 0, .. } => &DECIDE_0,
-            Message::Decide { .. } => &DECIDE_1,
-        }
-    }
-    fn describe(&self) -> String {
-        match self {
-            Message::Round { round, body } => format!("{} of round {round}", body_words(body)),
-            Message::Alive => "Alive".to_owned(),
-            Message::Decide { round, value } => format!("Decide {value} in round {round}"),
-        }
-    }
-
-    fn label(&self) -> String {
-        match self {
-            Message::Round { body: Body::Ack, .. } => "Adopted".to_owned(),
-            Message::Round { body: Body::Nack, .. } => "I suspect you".to_owned(),
-            _ => self.kind().name.to_owned(),
-        }
-    }
-}
-
-fn body_words(body: &Body) -> String {
-    match body {
-        Body::Estimate { value, ts } => format!("Estimate {value} with ts {ts}"),
-        Body::Proposal { value } => format!("Proposal {value}"),
-        Body::Ack => "Ack".to_owned(),
-        Body::Nack => "Nack".to_owned(),
-    }
-}
 
 const VALUE: ItemKind = ItemKind::new(
     "value",
@@ -108,10 +36,10 @@ fn item(value: Bit) -> Item {
 }
 
 impl Observe for ChandraToueg {
-    const TUNING: Tuning = super::TUNING;
-    const INVARIANTS: &'static [Invariant<Self>] = &consensus::invariants();
-    const ASSUMPTIONS: &'static [Assumption] = &promises::ASSUMPTIONS;
-    const LIVENESS: &'static [Liveness] = &[promises::PROGRESS];
+    const TUNING: Tuning = super::params::TUNING;
+    const INVARIANTS: &'static [Invariant<Self>] = &spec::invariants();
+    const ASSUMPTIONS: &'static [Assumption] = &ASSUMPTIONS;
+    const LIVENESS: &'static [Liveness] = &[PROGRESS];
     const FREE_PLAY: Option<FreePlay<Self>> =
         Some(FreePlay::new(free_play::consequence, free_play::next_work));
     const FACTS: &'static [Fact<Self>] = facts::FACTS;
@@ -186,7 +114,7 @@ impl Observe for ChandraToueg {
         Staging::default().seats(Seats::Outside(200, 54)).has_knobs(true)
     }
     fn scene(cluster: &Cluster<'_, Self>, _: &Self::Ghost, _: &Trace, now_us: u64) -> Scene {
-        super::scene::scene(cluster, now_us)
+        scene::scene(cluster, now_us)
     }
     fn exhibits(cluster: &Cluster<'_, Self>, _: &Past, _: &Trace) -> Vec<Exhibit> {
         vec![estimates(cluster).into(), suspicions(cluster).into()]

@@ -1,17 +1,13 @@
 //! What the answers to faults have in common in both protocols.
 
-use super::consensus::{Bit, Consensus, decisions};
+use crate::flp_impossibility::consensus::{Bit, Consensus, decisions};
+use crate::flp_impossibility::spec::undecided;
+use engine::sim::Cluster;
 use engine::sim::free_play::{Aftermath, Fault};
-use engine::sim::{Cluster, NodeId};
 
 /// The value that some node has decided.
 pub fn decision<P: Consensus>(cluster: &Cluster<'_, P>) -> Option<Bit> {
     decisions(cluster).next().map(|(_, value, _)| value)
-}
-
-/// The running nodes that have not decided.
-pub fn undecided<P: Consensus>(cluster: &Cluster<'_, P>) -> impl Iterator<Item = NodeId> {
-    cluster.up().filter(|(_, disk, _)| P::decided(disk).is_none()).map(|(node, ..)| node)
 }
 
 /// The answer once every running node has decided.

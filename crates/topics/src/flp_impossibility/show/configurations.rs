@@ -1,73 +1,17 @@
 //! The valency of the current configuration and of every next one, worked out by the Explorer on
 //! the spot: the adversary's map.
 
-use super::consensus::{Bit, Consensus, decisions};
-use engine::check::explorer::valency::{Study, Valency, study};
-use engine::sim::{
-    Bindings, Choice, Cluster, Fact, Messages as _, NodeId, Tone, Tree, TreeEdge, TreeNode, World,
-};
+use crate::flp_impossibility::consensus::{Bit, Consensus};
+use crate::flp_impossibility::spec::{CONFIGURATIONS_OF_A_FACT_MAX, NODES_MAX, study_here};
+use engine::check::explorer::valency::{Study, Valency};
+use engine::sim::{Choice, Cluster, Messages as _, Tone, Tree, TreeEdge, TreeNode};
 
 /// Most configurations visited for one picture: what a page can do between two frames.
 const CONFIGURATIONS_MAX: u32 = 6_000;
-/// Most visited for a fact, which is asked after every step.
-const CONFIGURATIONS_OF_A_FACT_MAX: u32 = 2_000;
-/// Deliveries through which the reader is to keep the cluster bivalent.
-const DELIVERIES_WANTED: u64 = 20;
-/// With more nodes there are too many configurations.
-const NODES_MAX: u16 = 3;
-
-/// What a node has decided. The Explorer is told no more of a protocol.
-pub fn decision<P: Consensus>(world: &World, node: NodeId) -> Option<Bit> {
-    world.parts::<P>(node).and_then(|parts| P::decided(&parts.stable)).map(|(value, _)| value)
-}
-
-fn study_here<P: Consensus>(cluster: &Cluster<'_, P>, configurations_max: u32) -> Option<Study> {
-    if cluster.nodes() > NODES_MAX {
-        return None;
-    }
-    study(cluster.world(), decision::<P>, configurations_max).ok()
-}
 
 /// The values that can still be decided.
-pub(super) fn valency<P: Consensus>(cluster: &Cluster<'_, P>) -> Option<Valency> {
+pub fn valency<P: Consensus>(cluster: &Cluster<'_, P>) -> Option<Valency> {
     study_here(cluster, CONFIGURATIONS_OF_A_FACT_MAX).map(|study| study.here)
-}
-
-/// `bivalent-20`: a scheduler has kept both values open, and can go on like that. What is bivalent
-/// now was so all the way, since a step only takes values away. Where coins are flipped this shows
-/// nothing: they may fall either way for long, and no scheduler can count on it.
-pub const fn bivalent_20<P: Consensus>() -> Fact<P> {
-    Fact::milestone(
-        "bivalent-20",
-        "After {steps} deliveries, both values can still be decided.",
-        |seen| {
-            let is_now =
-                seen.delivered().is_some() && seen.world().deliveries() == DELIVERIES_WANTED;
-            if !is_now || P::flips_coins(seen.params()) || decisions(seen).next().is_some() {
-                return None;
-            }
-            let study = study_here(seen, CONFIGURATIONS_OF_A_FACT_MAX)?;
-            study.here.is_bivalent().then(|| Bindings::default().with("steps", DELIVERIES_WANTED))
-        },
-    )
-}
-
-/// `univalent`: one value is out of reach although nobody has decided yet. Not looked for late in a
-/// run, where it is old news, nor where coins are flipped.
-pub const fn univalent<P: Consensus>() -> Fact<P> {
-    Fact::milestone("univalent", "From now on only {value} can be decided.", |seen| {
-        let may_matter = seen.delivered().is_some() || seen.crashed().is_some();
-        let is_early = seen.world().arrivals() <= DELIVERIES_WANTED;
-        if !may_matter
-            || !is_early
-            || P::flips_coins(seen.params())
-            || decisions(seen).next().is_some()
-        {
-            return None;
-        }
-        let value = study_here(seen, CONFIGURATIONS_OF_A_FACT_MAX)?.here.univalent()?;
-        Some(Bindings::default().with("value", value))
-    })
 }
 
 /// The current configuration, and what each possible step leads to.

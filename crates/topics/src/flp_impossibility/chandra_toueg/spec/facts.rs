@@ -1,19 +1,22 @@
 //! Facts about Chandra and Toueg's protocol.
 
-use super::rules::coordinator;
-use super::{Body, ChandraToueg, Detector, Message, Phase, Stable};
 use crate::common::quorum::majority;
-use crate::flp_impossibility::consensus::{self, decisions};
+use crate::flp_impossibility::chandra_toueg::rules::coordinator;
+use crate::flp_impossibility::chandra_toueg::{
+    Body, ChandraToueg, Detector, Message, Phase, Stable,
+};
+use crate::flp_impossibility::consensus::decisions;
+use crate::flp_impossibility::spec;
 use engine::sim::{Bindings, Fact, NodeId, Observation, Status};
 
 type Seen<'a> = Observation<'a, ChandraToueg>;
 
 pub const FACTS: &[Fact<ChandraToueg>] = &[
-    consensus::first_decided(),
-    consensus::decided_0(),
-    consensus::decided_1(),
-    consensus::all_decided(),
-    consensus::disagreed(),
+    spec::first_decided(),
+    spec::decided_0(),
+    spec::decided_1(),
+    spec::all_decided(),
+    spec::disagreed(),
     Fact::milestone(
         "coordinator-crashed",
         "Node {node}, which coordinated round {round}, has crashed.",
@@ -96,9 +99,9 @@ pub const FACTS: &[Fact<ChandraToueg>] = &[
             has_failed.then(|| Bindings::nodes([node]).with("round", old.round))
         },
     ),
-    consensus::undecided_in::<3, _>("round-3"),
-    consensus::undecided_in::<5, _>("round-5"),
-    consensus::undecided_in::<10, _>("round-10"),
+    spec::undecided_in::<3, _>("round-3"),
+    spec::undecided_in::<5, _>("round-5"),
+    spec::undecided_in::<10, _>("round-10"),
     Fact::detail("decided-after", "All nodes that are up have decided, after {ms} ms.", |seen| {
         let (_, old, new) = change(seen)?;
         let is_last = old.decided.is_none()

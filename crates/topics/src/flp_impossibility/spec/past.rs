@@ -1,6 +1,6 @@
 //! What nodes were ever given and have ever decided. A wiped disk takes none of it.
 
-use super::consensus::{Bit, Consensus};
+use crate::flp_impossibility::consensus::{Bit, Consensus};
 use engine::sim::{Broken, NodeId, Transition};
 
 /// For each of the two values: whether it was an input, and who has decided it.

@@ -1,11 +1,12 @@
 //! What each node waits for, whom it suspects, and how patient its mistakes have made it.
 
-use super::detector::Detector;
-use super::rules::coordinator;
-use super::{Body, ChandraToueg, PATIENCE, Phase, Stable, Timer};
 use crate::common::quorum::majority;
 use crate::common::scene::{crashing, put_some, single, tally, time_left};
 use crate::common::text::{several, whole_ms};
+use crate::flp_impossibility::chandra_toueg::params::PATIENCE;
+use crate::flp_impossibility::chandra_toueg::rules::coordinator;
+use crate::flp_impossibility::chandra_toueg::rules::detector::Detector;
+use crate::flp_impossibility::chandra_toueg::{Body, ChandraToueg, Phase, Stable, Timer};
 use crate::flp_impossibility::consensus;
 use engine::sim::scene::{Drawing, Knob, Level, Piece, Scene, Seat, Slider, Slots};
 use engine::sim::{Cluster, NodeId, Status, Tone, list};

@@ -1,10 +1,10 @@
 //! The adversary's game on the stage: which values can still win, and the messages to choose from.
 
-use super::show::value_words;
 use super::tallies::{tone, vote};
-use super::{BenOr, FLIP_COIN, Message};
-use crate::flp_impossibility::configurations::valency;
-use crate::flp_impossibility::free_play::decision;
+use crate::flp_impossibility::ben_or::params::FLIP_COIN;
+use crate::flp_impossibility::ben_or::{BenOr, Message, value_words};
+use crate::flp_impossibility::show::configurations::valency;
+use crate::flp_impossibility::show::free_play::decision;
 use engine::sim::scene::{Fill, Knob, Letter, Piece};
 use engine::sim::{Choice, Cluster, Flight, NodeId, Tone};
 use std::cmp::Ordering;

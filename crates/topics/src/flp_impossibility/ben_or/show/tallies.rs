@@ -1,10 +1,11 @@
 //! The votes that a node last acted on and what it made of them, and those that it is gathering.
 
 use super::free_play::needed;
-use super::show::{now, value_words};
-use super::{BenOr, FLIP_COIN, Message, Phase, Stable};
 use crate::common::scene::{arrived, sent};
 use crate::common::text::several;
+use crate::flp_impossibility::ben_or::params::FLIP_COIN;
+use crate::flp_impossibility::ben_or::spec::now;
+use crate::flp_impossibility::ben_or::{BenOr, Message, Phase, Stable, value_words};
 use crate::flp_impossibility::consensus::Bit;
 use engine::sim::scene::{Fill, Piece, Slots};
 use engine::sim::{Cluster, NodeId, Tone, Trace};

@@ -1,10 +1,12 @@
 //! How the vote stands, and a row for each node: its value, its tallies, and the votes on their way.
 
-use super::free_play::{is_blocked, needed};
-use super::{BenOr, Stable, game, tallies};
+use super::free_play::needed;
+use super::{game, tallies};
 use crate::common::absence::named;
+use crate::flp_impossibility::ben_or::spec::is_blocked;
+use crate::flp_impossibility::ben_or::{BenOr, Stable};
 use crate::flp_impossibility::consensus::{self, decisions};
-use crate::flp_impossibility::free_play::decision;
+use crate::flp_impossibility::show::free_play::decision;
 use engine::sim::scene::{Ballots, Fill, Piece, Scene, Seat, Voter};
 use engine::sim::{Cluster, NodeId, Status, Tone, Trace, capital};
 

@@ -5,7 +5,8 @@
 //! once Δ is longer than any silence of a node that is up. If delays have no bound, that moment may
 //! never come.
 
-use super::{ChandraToueg, HEARTBEAT, Message, PATIENCE, PATIENCE_STEP, Timer};
+use crate::flp_impossibility::chandra_toueg::params::{HEARTBEAT, PATIENCE, PATIENCE_STEP};
+use crate::flp_impossibility::chandra_toueg::{ChandraToueg, Message, Timer};
 use engine::sim::{Context, Node, NodeId, Params};
 
 type Cx<'a> = Context<'a, ChandraToueg>;

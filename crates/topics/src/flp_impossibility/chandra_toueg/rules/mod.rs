@@ -1,9 +1,9 @@
 //! The phases of figure 6, a function each.
 
-use super::{
-    ASK_MAJORITY, Body, ChandraToueg, LARGEST_TIMESTAMP, MAJORITY_OF_ACKS, Message, Phase,
-    Received, SUSPECT, Stable,
-};
+pub mod detector;
+
+use super::params::{ASK_MAJORITY, LARGEST_TIMESTAMP, MAJORITY_OF_ACKS, SUSPECT};
+use super::{Body, ChandraToueg, Message, Phase, Received, Stable};
 use crate::common::quorum::majority;
 use crate::flp_impossibility::consensus::Bit;
 use engine::sim::{Context, Node, NodeId, Switch};

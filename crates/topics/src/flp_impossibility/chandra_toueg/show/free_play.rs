@@ -1,16 +1,18 @@
 //! What a fault does to the rounds: a majority decides, the next coordinator takes over, or all wait.
 
-use super::rules::coordinator;
-use super::{ChandraToueg, MAJORITY_OF_ACKS, Message, Phase, SUSPECT, Timer};
 use crate::common::absence::{absent, lost_anyway, present};
 use crate::common::quorum::majority;
-use crate::flp_impossibility::free_play::{too_late, undecided};
-use crate::flp_impossibility::past::Past;
+use crate::flp_impossibility::chandra_toueg::params::MAJORITY_OF_ACKS;
+use crate::flp_impossibility::chandra_toueg::rules::coordinator;
+use crate::flp_impossibility::chandra_toueg::spec::{Nodes, can_deliver, is_blocked, round};
+use crate::flp_impossibility::chandra_toueg::{ChandraToueg, Message, Phase, Timer};
+use crate::flp_impossibility::show::free_play::too_late;
+use crate::flp_impossibility::spec::past::Past;
+use crate::flp_impossibility::spec::undecided;
 use engine::sim::free_play::{Aftermath, Work};
-use engine::sim::{Cluster, Messages, NodeId, Status, Timers};
+use engine::sim::{Messages, NodeId, Status, Timers};
 
 type After<'a> = Aftermath<'a, ChandraToueg>;
-type Nodes<'a> = Cluster<'a, ChandraToueg>;
 
 pub fn consequence(after: &After<'_>) -> Option<String> {
     // With a rule turned off nodes may disagree, which the lesson's captions tell.
@@ -32,32 +34,6 @@ pub fn consequence(after: &After<'_>) -> Option<String> {
 
 pub fn next_work(cluster: &Nodes<'_>, _: &Past) -> Work {
     if undecided(cluster).next().is_some() { Work::Ongoing } else { Work::Over }
-}
-
-/// Whether a running node has yet to decide, and neither a message nor a due suspicion can help.
-pub fn is_blocked(cluster: &Nodes<'_>) -> bool {
-    let world = cluster.world();
-    let will_move_on = |node| {
-        let leader = coordinator(round(cluster, node), cluster.nodes());
-        let is_silent = cluster.memory(leader).is_none() || world.is_cut(leader, node);
-        is_silent && cluster.params().on(SUSPECT)
-    };
-    undecided(cluster).next().is_some()
-        && !can_deliver(cluster)
-        && !undecided(cluster).any(will_move_on)
-}
-
-/// Whether a message other than a heartbeat can arrive without a repair.
-fn can_deliver(cluster: &Nodes<'_>) -> bool {
-    let world = cluster.world();
-    cluster.messages().any(|(id, message)| {
-        *message != Message::Alive
-            && world.flight(id).is_some_and(|flight| !world.awaits_repair(flight))
-    })
-}
-
-fn round(cluster: &Nodes<'_>, node: NodeId) -> u32 {
-    cluster.disk(node).map_or(0, |disk| disk.round)
 }
 
 fn has_majority(cluster: &Nodes<'_>, node: NodeId) -> bool {
