@@ -12,15 +12,13 @@
 //! One node stands for the majority of Orchestrator's nodes. How far apart the coasts are is up to a
 //! scenario's network.
 
-mod facts;
 mod log;
 mod params;
-mod promises;
 mod rules;
-mod scene;
 mod show;
+mod spec;
 
-use super::{Entry, Topic};
+use crate::{Entry, Topic};
 use engine::sim::{
     CommandId, Conditions, Context, Env, Erased, ExhibitKind, Latency, Messages, Node, NodeId,
     Outcome, ParamSpec, Protocol, Timers,
@@ -167,7 +165,7 @@ impl Protocol for Failover {
     type Message = Message;
     type Timer = Timer;
     type Command = Command;
-    type Ghost = promises::Ghost;
+    type Ghost = spec::Ghost;
 
     const PARAMS: &'static [ParamSpec] = params::PARAMS;
 

@@ -1,6 +1,6 @@
 //! What the reader may set, and what the engineer on call may do.
 
-use super::promises::WRITES_KEPT;
+use super::spec::WRITES_KEPT;
 use engine::sim::{Commands, Request, Tuning, params};
 
 params! {

@@ -1,8 +1,8 @@
 //! The moments of the outage and of the recovery, for stations, captions, and goals.
 
-use super::promises::{is_slow, primary, took_us};
-use super::{APP, Copying, DATABASES, EAST, Failover, Message, Volatile, WEST, other};
+use super::{is_slow, primary, took_us};
 use crate::common::text::whole_ms;
+use crate::github_2018::{APP, Copying, DATABASES, EAST, Failover, Message, Volatile, WEST, other};
 use engine::sim::{Bindings, Fact, Observation};
 
 type Seen<'a> = Observation<'a, Failover>;

@@ -1,7 +1,9 @@
 //! What the page shows of the four nodes.
 
-use super::promises::{self, Ghost, took_us};
-use super::{APP, Copying, Failover, ORCHESTRATOR, Stable, Volatile, facts};
+mod scene;
+
+use super::spec::{self, Ghost, facts, took_us};
+use super::{APP, Copying, Failover, ORCHESTRATOR, Stable, Volatile};
 use crate::common::text::{several, whole_ms};
 use engine::sim::scene::{Scene, Seats, Staging};
 use engine::sim::{
@@ -11,9 +13,9 @@ use engine::sim::{
 
 impl Observe for Failover {
     const TUNING: Tuning = super::params::TUNING;
-    const INVARIANTS: &'static [Invariant<Self>] = promises::INVARIANTS;
-    const ASSUMPTIONS: &'static [Assumption] = promises::ASSUMPTIONS;
-    const LIVENESS: &'static [Liveness] = promises::LIVENESS;
+    const INVARIANTS: &'static [Invariant<Self>] = spec::INVARIANTS;
+    const ASSUMPTIONS: &'static [Assumption] = spec::ASSUMPTIONS;
+    const LIVENESS: &'static [Liveness] = spec::LIVENESS;
     const FACTS: &'static [Fact<Self>] = facts::FACTS;
 
     fn observe(ghost: &mut Ghost, seen: &Transition<'_, Self>) {
@@ -59,7 +61,7 @@ impl Observe for Failover {
         Staging::default().seats(Seats::Outside(320, 54)).has_knobs(true)
     }
     fn scene(cluster: &Cluster<'_, Self>, ghost: &Ghost, _: &Trace, now_us: u64) -> Scene {
-        super::scene::scene(cluster, ghost, now_us)
+        scene::scene(cluster, ghost, now_us)
     }
     fn exhibits(cluster: &Cluster<'_, Self>, ghost: &Ghost, _: &Trace) -> Vec<Exhibit> {
         vec![writes(cluster, ghost).into()]

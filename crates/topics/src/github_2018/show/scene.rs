@@ -1,11 +1,13 @@
 //! The two logs around the place where they part, and what the application and orchestrator wait for.
 
-use super::log::{Log, Write};
-use super::params::SAME_REGION;
-use super::promises::{Ghost, SLOW_US, is_slow, newest, took_us};
-use super::{APP, Copying, DATABASES, EAST, Failover, ORCHESTRATOR, Timer, WEST, other};
 use crate::common::scene::{asking, meaning, put_some, time_left};
 use crate::common::text::{seconds, several, whole_ms};
+use crate::github_2018::log::{Log, Write};
+use crate::github_2018::params::SAME_REGION;
+use crate::github_2018::spec::{Ghost, SLOW_US, is_slow, newest, took_us};
+use crate::github_2018::{
+    APP, Copying, DATABASES, EAST, Failover, ORCHESTRATOR, Timer, WEST, other,
+};
 use engine::sim::scene::{self, Fill, Knob, Level, Piece, Region, Scene};
 use engine::sim::{Choice, Cluster, NodeId, Status, Tone};
 

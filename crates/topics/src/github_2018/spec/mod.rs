@@ -1,5 +1,7 @@
 //! What is promised of confirmed writes, and where an observer finds them.
 
+pub mod facts;
+
 use super::log::{Epoch, Log, Write};
 use super::params::SAME_REGION;
 use super::{APP, DATABASES, Failover, Message, ORCHESTRATOR, WEST, other};
@@ -65,7 +67,7 @@ pub fn newest(cluster: &Cluster<'_, Failover>) -> Epoch {
 }
 
 /// The primary of the newest epoch, once it knows that it is.
-pub fn primary(cluster: &Cluster<'_, Failover>) -> Option<NodeId> {
+fn primary(cluster: &Cluster<'_, Failover>) -> Option<NodeId> {
     let epoch = newest(cluster);
     (cluster.disk(epoch.primary())?.epoch == epoch).then_some(epoch.primary())
 }
