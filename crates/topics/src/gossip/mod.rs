@@ -5,8 +5,9 @@ mod epidemic;
 mod swim;
 pub mod theory;
 
-use super::{Entry, Topic, Workload};
+use crate::{Entry, Topic, Workload};
 use engine::sim::{Conditions, Erased, ExhibitKind, Latency};
+use epidemic::export;
 
 const ACROSS_TOWN: Conditions = Conditions::faultless(Latency::Uniform(20_000, 40_000));
 
@@ -24,7 +25,7 @@ pub const TOPIC: Topic = Topic {
             source: "Demers et al., Epidemic Algorithms for Replicated Database Maintenance, 1987",
             summary: "In each round, every node tells or asks a random other one. Soon everybody knows.",
             algorithm: &EPIDEMIC,
-            workload: Some(Workload::Clients(&epidemic::export::CLIENTS)),
+            workload: Some(Workload::Clients(&export::CLIENTS)),
             nodes: (2, 7, 1_000),
             network: ACROSS_TOWN,
         },

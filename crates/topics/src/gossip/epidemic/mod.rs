@@ -16,14 +16,10 @@
 
 mod entry;
 pub(super) mod export;
-mod free_play;
 mod params;
-mod promises;
-mod repair;
 mod rules;
-mod scene;
 mod show;
-mod story;
+mod spec;
 mod topology;
 
 use engine::sim::sorted::SortedMap;
@@ -32,8 +28,7 @@ use engine::sim::{
 };
 use entry::{Entry, Key, Parcel, Version};
 pub use params::Command;
-use show::in_words;
-use story::Story;
+use spec::story::Story;
 
 type Cx<'a> = Context<'a, Epidemic>;
 type This<'a> = Node<'a, Epidemic>;
@@ -175,4 +170,9 @@ impl Protocol for Epidemic {
             Command::FlipBit => rules::flip_bit(node, id, cx),
         }
     }
+}
+
+/// "x = 7 (1.0)".
+fn in_words(key: Key, entry: &Entry) -> String {
+    format!("{} ({})", entry.under(key), entry.version)
 }

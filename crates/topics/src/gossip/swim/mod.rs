@@ -10,21 +10,18 @@
 //! Every message carries a few updates: who is alive, suspected, or dead. Failure detection is section 3
 //! of the paper, updates on pings and suspicion are section 4.
 
-mod free_play;
 mod news;
 mod params;
-mod promises;
 mod rules;
-mod scene;
 mod show;
-mod views;
+mod spec;
 
 use engine::sim::sorted::SortedMap;
 use engine::sim::{
     Context, Env, Messages, Never, Node, NodeId, ParamSpec, Protocol, TimerInfo, Timers, list,
 };
 use news::News;
-use views::Views;
+use spec::views::Views;
 
 type Cx<'a> = Context<'a, Swim>;
 type This<'a> = Node<'a, Swim>;

@@ -1,8 +1,8 @@
 //! What it takes anti-entropy to reach the nodes that a dead rumor has missed: time, and calls.
 
-use super::Epidemic;
-use super::params::{BACKUP_ROUNDS, FANOUT, spreads_rumors};
 use super::story::Story;
+use crate::gossip::epidemic::Epidemic;
+use crate::gossip::epidemic::params::{BACKUP_ROUNDS, FANOUT, spreads_rumors};
 use engine::sim::scene::Gauge;
 use engine::sim::{Bindings, Observation, Params};
 

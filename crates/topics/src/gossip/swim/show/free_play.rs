@@ -1,11 +1,11 @@
 //! What a fault does to the members' lists: a ping by way of others, a refutation, or an eviction.
 
-use super::news::{News, State};
-use super::params::{DEAD_MAY_RETURN, PERIOD};
-use super::views::Views;
-use super::{Message, Swim};
 use crate::common::absence::lost_anyway;
 use crate::common::text::seconds;
+use crate::gossip::swim::news::{News, State};
+use crate::gossip::swim::params::{DEAD_MAY_RETURN, PERIOD};
+use crate::gossip::swim::spec::views::Views;
+use crate::gossip::swim::{Message, Swim};
 use engine::sim::free_play::{Aftermath, Fault, Work};
 use engine::sim::{Cluster, NodeId};
 

@@ -1,11 +1,11 @@
 //! In a small cluster: which version each node holds, and a tombstone's time as it runs out.
 
-use super::Epidemic;
-use super::entry::{Entry, Key};
-use super::params::{CHECKSUMS, KEEP};
-use super::story::Story;
 use crate::common::scene::{asking, clock_at, crashing, hue, latest, single};
 use crate::common::text::seconds;
+use crate::gossip::epidemic::Epidemic;
+use crate::gossip::epidemic::entry::{Entry, Key};
+use crate::gossip::epidemic::params::{CHECKSUMS, KEEP};
+use crate::gossip::epidemic::spec::story::Story;
 use engine::sim::scene::{Fill, Knob, Level, Piece, Scene, Seat, Seats, Staging};
 use engine::sim::{Cluster, NodeId, Tone};
 

@@ -2,13 +2,14 @@
 //!
 //! A crowd takes thousands of steps a round, so whatever looks at all nodes waits for a round to begin.
 
-use super::params::{INTERVAL, topology};
-use super::show::latest;
-use super::story::Story;
-use super::topology::Topology;
-use super::{Epidemic, Message, scene};
+use super::scene;
 use crate::common::absence::lost_anyway;
 use crate::common::text::several;
+use crate::gossip::epidemic::params::{INTERVAL, topology};
+use crate::gossip::epidemic::spec::latest;
+use crate::gossip::epidemic::spec::story::Story;
+use crate::gossip::epidemic::topology::Topology;
+use crate::gossip::epidemic::{Epidemic, Message};
 use engine::sim::free_play::{Aftermath, Ask, Fault, Work};
 use engine::sim::series::number;
 use engine::sim::{Cluster, Layout, NodeId};

@@ -1,8 +1,8 @@
 //! The worst that each member has heard, with the incarnation that decides between two opinions.
 
-use super::Swim;
-use super::news::{News, State};
 use crate::common::scene::{pausing, single};
+use crate::gossip::swim::Swim;
+use crate::gossip::swim::news::{News, State};
 use engine::sim::scene::{Fill, Piece, Scene, Seat};
 use engine::sim::{Cluster, NodeId, Status, Tone, list};
 

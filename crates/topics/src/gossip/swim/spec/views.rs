@@ -1,8 +1,8 @@
 //! What each member has known of each other one, over all of a run.
 
-use super::Swim;
-use super::news::News;
-use super::params::DEAD_MAY_RETURN;
+use crate::gossip::swim::Swim;
+use crate::gossip::swim::news::News;
+use crate::gossip::swim::params::DEAD_MAY_RETURN;
 use engine::sim::sorted::SortedMap;
 use engine::sim::{Broken, NodeId, Transition};
 

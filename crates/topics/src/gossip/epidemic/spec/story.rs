@@ -1,11 +1,11 @@
 //! What has happened to the database on all nodes, as no node knows it: for the invariants, and to say
 //! how far the latest news has come.
 
-use super::entry::{Entry, Key, Version};
-use super::params::{DELETED_STAYS, NEWER_STAYS, ONLY_WRITTEN};
 use super::repair::{self, Repair};
-use super::rules::is_expired;
-use super::{Epidemic, Message, Stable, Volatile};
+use crate::gossip::epidemic::entry::{Entry, Key, Version};
+use crate::gossip::epidemic::params::{DELETED_STAYS, NEWER_STAYS, ONLY_WRITTEN};
+use crate::gossip::epidemic::rules::is_expired;
+use crate::gossip::epidemic::{Epidemic, Message, Stable, Volatile};
 use engine::sim::sorted::{SortedMap, SortedSet};
 use engine::sim::{Broken, Choice, Cluster, NodeId, Transition, World};
 
@@ -64,7 +64,7 @@ pub struct Story {
     pub know: SortedSet<NodeId>,
     /// Those of them that still spread it as a rumor.
     pub spread: SortedSet<NodeId>,
-    pub(super) repair: Option<Repair>,
+    pub repair: Option<Repair>,
 }
 
 impl Story {
@@ -104,7 +104,7 @@ impl Story {
     }
 
     /// Rounds are counted by the timer of the first node that is up.
-    pub(super) fn begins_round(&self, choice: &Choice) -> bool {
+    pub fn begins_round(&self, choice: &Choice) -> bool {
         matches!(choice, Choice::Fire(timer) if self.up.first() == Some(&timer.node))
     }
 
@@ -171,7 +171,7 @@ impl Story {
 
     /// Whether the nodes that are up lack the latest news, and no message brings it. They agree with
     /// each other then, so they count as [settled](Self::is_settled).
-    pub(super) fn is_news_gone(&self, cluster: &Cluster<'_, Epidemic>) -> bool {
+    pub fn is_news_gone(&self, cluster: &Cluster<'_, Epidemic>) -> bool {
         let Some((key, version)) = self.latest.filter(|_| self.know.is_empty()) else {
             return false;
         };
@@ -182,7 +182,7 @@ impl Story {
     }
 
     /// The running nodes on those sides of a partition where nobody has the latest news.
-    pub(super) fn stranded(&self, world: &World) -> Vec<NodeId> {
+    pub fn stranded(&self, world: &World) -> Vec<NodeId> {
         if world.groups().is_empty() || self.know.is_empty() {
             return Vec::new();
         }
@@ -218,11 +218,11 @@ impl Story {
         Some((breach.node, breach.key))
     }
     /// Whether a node had a tombstone, and has dropped it.
-    pub(super) fn has_dropped_tombstone(&self, node: NodeId) -> bool {
+    pub fn has_dropped_tombstone(&self, node: NodeId) -> bool {
         self.had.get(&node).is_some_and(|had| had.values().any(|had| had.is_gone && !had.is_value))
     }
     /// Whether a client wrote this version. If not, it is the work of a flipped bit.
-    pub(super) fn was_written(&self, key: Key, version: Version) -> bool {
+    pub fn was_written(&self, key: Key, version: Version) -> bool {
         self.written.contains(&(key, version))
     }
     /// Whether that promise was ever broken, and where.
