@@ -6,6 +6,8 @@ use std::path::Path;
 
 /// A shorter string is a name, or only joins other strings.
 const WORDS_MIN: usize = 3;
+/// The folders and files that word the answers. A promise of progress shares the reasons for a stall.
+const ANSWERS_IN: [&str; 3] = ["free_play", "free_play.rs", "stalls.rs"];
 
 /// The fixed pieces of a format string, in lower case.
 pub struct Template(Vec<String>);
@@ -40,7 +42,7 @@ fn source(path: &Path) -> String {
     if path.is_dir() {
         return fs::read_dir(path).unwrap().map(|entry| source(&entry.unwrap().path())).collect();
     }
-    let is_free_play = path.iter().any(|part| part == "free_play" || part == "free_play.rs");
+    let is_free_play = path.iter().any(|part| ANSWERS_IN.iter().any(|name| part == *name));
     let is_rust = path.extension().is_some_and(|ending| ending == "rs");
     if is_free_play && is_rust { fs::read_to_string(path).unwrap() } else { String::new() }
 }

@@ -2,14 +2,14 @@
 
 mod ballot;
 mod multi;
-mod promises;
 mod rules;
-mod sizes;
+mod show;
+mod spec;
 mod synod;
-mod tally;
 
-use super::{Clients, Entry, Topic, Workload};
+use crate::{Clients, Entry, Topic, Workload};
 use engine::sim::{Conditions, Erased, ExhibitKind, ItemKind, Latency};
+use synod::export;
 
 const LATENCY_US_MAX: u64 = 40_000;
 const ACROSS_TOWN: Conditions = Conditions::faultless(Latency::Uniform(20_000, LATENCY_US_MAX));
@@ -31,7 +31,7 @@ pub const TOPIC: Topic = Topic {
             source: "Lamport, Paxos Made Simple, 2001, section 2",
             summary: "A proposer asks a quorum which value may be chosen already, and only then proposes one.",
             algorithm: &SYNOD,
-            workload: Some(Workload::Clients(&synod::export::CLIENTS)),
+            workload: Some(Workload::Clients(&export::CLIENTS)),
             nodes: (3, 3, 7),
             network: ACROSS_TOWN,
         },

@@ -15,22 +15,20 @@
 //! heard from no leader for a while, and the leader's messages say up to where it knows everything
 //! to be chosen.
 
-pub(super) mod free_play;
 pub(super) mod params;
 mod rules;
-mod scene;
 mod show;
+pub(super) mod spec;
 mod start;
 
 use super::ballot::Ballot;
-use super::tally::{Slot, Tally};
+use super::spec::tally::{Slot, Tally};
 use crate::common::letter::Letter;
 use engine::sim::sorted::SortedMap;
 use engine::sim::{
     CommandId, Context, Env, Messages, Node, NodeId, ParamSpec, Protocol, Timers, list,
 };
 pub use params::Append;
-use show::in_slot;
 use std::fmt;
 
 type Cx<'a> = Context<'a, Multi>;
@@ -254,4 +252,8 @@ impl Protocol for Multi {
     fn on_command(node: &mut This<'_>, id: CommandId, Append(letter): &Append, cx: &mut Cx<'_>) {
         rules::handle_command(node, id, *letter, cx);
     }
+}
+
+fn in_slot(slot: Slot, Accepted { ballot, value }: &Accepted) -> String {
+    format!("{slot}:{value} ({ballot})")
 }

@@ -9,7 +9,7 @@ use crate::common::quorum::quorum;
 use crate::common::votes;
 use crate::paxos::ballot::Ballot;
 use crate::paxos::rules::is_still_allowed;
-use crate::paxos::tally::Slot;
+use crate::paxos::spec::tally::Slot;
 use engine::sim::sorted::SortedMap;
 use engine::sim::{CommandId, NodeId, Outcome};
 

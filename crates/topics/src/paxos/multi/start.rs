@@ -11,7 +11,7 @@ use super::params::START;
 use super::{Accepted, Stable, Value};
 use crate::common::letter::Letter;
 use crate::paxos::ballot::Ballot;
-use crate::paxos::tally::Slot;
+use crate::paxos::spec::tally::Slot;
 use engine::sim::{NodeId, Params};
 
 const THE_PAPERS_EXAMPLE: usize = 1;

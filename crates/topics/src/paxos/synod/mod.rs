@@ -12,20 +12,18 @@
 //! is a message of its own (`Nack`), which the paper recommends but doesn't need (§2.2).
 
 pub(super) mod export;
-pub(super) mod free_play;
 pub(super) mod params;
 mod rules;
-mod scene;
 mod show;
+pub(super) mod spec;
 
 use super::ballot::Ballot;
-use super::tally::Tally;
+use super::spec::tally::Tally;
 use crate::common::letter::Letter;
 use engine::sim::{
     CommandId, Context, Env, Messages, Node, NodeId, ParamSpec, Params, Protocol, Timers,
 };
 pub use params::Propose;
-use show::words;
 
 type Cx<'a> = Context<'a, Synod>;
 type This<'a> = Node<'a, Synod>;
@@ -196,4 +194,8 @@ impl Protocol for Synod {
         node.volatile.waiting.push(id);
         rules::propose(node, *own, cx);
     }
+}
+
+fn words(accepted: &Accepted) -> String {
+    format!("{} in ballot {}", accepted.value, accepted.ballot)
 }

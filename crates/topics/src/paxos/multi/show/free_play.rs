@@ -1,24 +1,22 @@
 //! What a fault does to the log: the leader's quorum suffices, another node takes over, or nobody can.
 
-use super::params::{Append, PATIENCE, PHASE_1};
-use super::show::needed;
-use super::{Leading, Message, Multi, Own, Phase, Value};
 use crate::common::absence::{absent, lost_anyway, present};
 use crate::common::letter::Letter;
 use crate::common::quorum::quorum;
 use crate::common::reach::why_no_quorum;
 use crate::common::text::{seconds, several};
-use crate::paxos::ballot::Ballot;
-use crate::paxos::tally::{Slot, Tally};
+use crate::paxos::multi::params::{Append, PATIENCE, PHASE_1};
+use crate::paxos::multi::spec::{
+    Nodes, has_quorum, is_election_far_off, leaders, leading, needed, working_leader,
+};
+use crate::paxos::multi::{Message, Multi, Phase, Value};
+use crate::paxos::spec::tally::{Slot, Tally};
 use engine::sim::free_play::{Aftermath, Ask, Fault, Work};
-use engine::sim::{Cluster, Commands, Messages, NodeId, Outcome};
+use engine::sim::{Commands, Messages, NodeId, Outcome};
 
 type After<'a> = Aftermath<'a, Multi>;
-type Nodes<'a> = Cluster<'a, Multi>;
 
 const PAUSE_MS: u32 = 50;
-/// With a longer patience, an answer doesn't wait for the next election.
-const PATIENCE_US_MAX: u64 = 5_000_000;
 
 pub fn consequence(after: &After<'_>) -> Option<String> {
     // With a rule turned off two values may be chosen, which the lesson's captions tell.
@@ -54,32 +52,6 @@ pub fn next_work(cluster: &Nodes<'_>, _: &Tally<Value>) -> Work {
     }
     let ask = |letter: Letter| Ask::new(PAUSE_MS, ballot.node, "append").text(letter.to_string());
     Work::Requests(letters.into_iter().map(ask).collect())
-}
-
-/// The highest ballot whose leader reaches enough acceptors.
-pub fn working_leader(cluster: &Nodes<'_>) -> Option<Ballot> {
-    leaders(cluster).filter(|ballot| has_quorum(cluster, ballot.node)).max()
-}
-
-/// Whether nobody leads or stands for election, and the nodes are slow to time out.
-pub fn is_election_far_off(cluster: &Nodes<'_>) -> bool {
-    cluster.params().us(PATIENCE) > PATIENCE_US_MAX
-        && cluster.up().all(|(.., memory)| memory.own.is_none())
-}
-
-fn leading<'a>(cluster: &Nodes<'a>, node: NodeId) -> Option<(Ballot, &'a Leading)> {
-    let Own { ballot, phase: Phase::Leading(leading) } = cluster.memory(node)?.own.as_ref()? else {
-        return None;
-    };
-    Some((*ballot, leading))
-}
-
-fn leaders(cluster: &Nodes<'_>) -> impl Iterator<Item = Ballot> {
-    cluster.ids().filter_map(move |node| Some(leading(cluster, node)?.0))
-}
-
-fn has_quorum(cluster: &Nodes<'_>, node: NodeId) -> bool {
-    present(cluster.world(), node, 0..cluster.nodes()) >= needed(cluster)
 }
 
 fn promises_needed(cluster: &Nodes<'_>) -> u16 {

@@ -1,13 +1,13 @@
 //! What each acceptor has promised and accepted, and the majorities, with the node that they share.
 
-use super::params::{PHASE_1, PHASE_2};
-use super::show::tone;
-use super::{Message, Phase, Stable, Synod};
+use super::tone;
 use crate::common::letter::Letter;
 use crate::common::quorum::quorum;
 use crate::common::scene::{asking, color_messages, dress_nodes, places, put_filled, row};
 use crate::paxos::ballot::Ballot;
-use crate::paxos::tally::Tally;
+use crate::paxos::spec::tally::Tally;
+use crate::paxos::synod::params::{PHASE_1, PHASE_2};
+use crate::paxos::synod::{Message, Phase, Stable, Synod};
 use engine::sim::scene::{Drawing, Knob, Look, Piece, Region, Scene, Slots, Symbol};
 use engine::sim::{Cluster, NodeId, Tone};
 

@@ -1,9 +1,11 @@
 //! What both algorithms assume, and when they promise progress.
 
+pub mod tally;
+
 use super::LATENCY_US_MAX;
-use super::multi::free_play::{is_election_far_off, working_leader};
+use super::multi::spec::{is_election_far_off, working_leader};
 use super::multi::{self, Multi, Phase};
-use super::synod::free_play::why_stalled;
+use super::synod::spec::stalls::why_stalled;
 use super::synod::{self, Synod};
 use crate::common::quorum::{intersect, quorum};
 use crate::common::reach::why_no_quorum;
@@ -11,7 +13,6 @@ use crate::common::sources::FIXED_SETTING;
 use crate::common::timing::{TIMERS_FIT, TRIES_IN_VAIN, down, latency_us};
 use engine::sim::{Assumption, Liveness, Params, World};
 
-const DISKS: Assumption = Assumption::durable_disks("Lamport 2001, sections 2.1 and 2.5");
 const FLEXIBLE: &str = "Howard, Malkhi and Spiegelman 2016";
 const OVERLAP: [&str; 3] = [
     "quorums-overlap",
@@ -28,6 +29,8 @@ pub const DUEL: &str = "dueling proposers interrupt each other";
 const BALLOTS_USUAL: u32 = 3;
 const NO_STAYING: &str = "the timeout is too short for a leader to stay";
 const NO_QUORUM: &str = "too few nodes are up for a quorum";
+
+const DISKS: Assumption = Assumption::durable_disks("Lamport 2001, sections 2.1 and 2.5");
 
 /// The sizes of the quorums of phase 1 and phase 2.
 fn synod_sizes(params: &Params, nodes: u16) -> [u16; 2] {
@@ -85,7 +88,7 @@ pub const SYNOD_PROGRESS: Liveness = Liveness::new(
         .or(is_failing.then_some("one ballot after another fails"))
 })
 .stuck_when(|world| {
-    use synod::params::{BACK_OFF, BACKOFF, PATIENCE};
+    use super::synod::params::{BACK_OFF, BACKOFF, PATIENCE};
     let (params, latency_us) = (world.params(), latency_us(world, LATENCY_US_MAX));
     // The more proposers, the longer each must wait for one of them to get through.
     let rivals = proposers(world) as u64;
@@ -154,7 +157,7 @@ pub const MULTI_PROGRESS: Liveness = Liveness::new(
     (tries.count >= TRIES_IN_VAIN && is_too_short).then_some(NO_STAYING)
 })
 .stuck_when(|world| {
-    use multi::params::{HEARTBEAT, PATIENCE};
+    use super::multi::params::{HEARTBEAT, PATIENCE};
     let params = world.params();
     if down(world, world.nodes()) > spare(multi_sizes(params, world.nodes()), world.nodes()) {
         return Some(NO_QUORUM);

@@ -1,21 +1,20 @@
 //! What a fault does to a ballot: a quorum chooses anyway, agreement stalls, or it comes too late.
 
-use super::params::{BACK_OFF, PHASE_1, PHASE_2, own_value};
-use super::{Message, Synod};
 use crate::common::absence::{absent, lost_anyway, named, present};
 use crate::common::letter::Letter;
 use crate::common::quorum::quorum;
-use crate::paxos::promises::DUEL;
-use crate::paxos::tally::Tally;
+use crate::paxos::spec::tally::Tally;
+use crate::paxos::synod::params::{PHASE_2, own_value};
+use crate::paxos::synod::spec::stalls::{
+    DUEL_ROUNDS, Nodes, is_duel, last_round, needed, proposers,
+};
+use crate::paxos::synod::{Message, Synod};
 use engine::sim::free_play::{Aftermath, Ask, Fault, Work};
-use engine::sim::{Choice, Cluster, Messages, NodeId};
+use engine::sim::{Choice, Messages, NodeId};
 
 type After<'a> = Aftermath<'a, Synod>;
-type Nodes<'a> = Cluster<'a, Synod>;
 
 const PAUSE_MS: u32 = 100;
-/// After this many rounds without an end, rival proposers are in a duel.
-const DUEL_ROUNDS: u32 = 6;
 
 pub fn consequence(after: &After<'_>) -> Option<String> {
     // With a rule turned off two values may be chosen, which the lesson's captions tell.
@@ -39,37 +38,6 @@ pub fn next_work(cluster: &Nodes<'_>, _: &Tally<Letter>) -> Work {
     Work::Requests(vec![Ask::new(PAUSE_MS, node, "propose").text(own_value(node).to_string())])
 }
 
-/// Why no proposer is getting anywhere, as a clause.
-pub fn why_stalled(cluster: &Nodes<'_>) -> Option<&'static str> {
-    let proposers = proposers(cluster);
-    let lacks_quorum =
-        |node: &NodeId| present(cluster.world(), *node, 0..cluster.nodes()) < needed(cluster);
-    if proposers.is_empty() {
-        let is_open = cluster.world().ghost::<Synod>()?.chosen().next().is_none();
-        return (is_open && last_round(cluster) > 0).then_some("no proposer is running");
-    }
-    if is_duel(cluster) {
-        return Some(DUEL);
-    }
-    let is_known = cluster.up().any(|(_, disk, _)| disk.learned.is_some());
-    (!is_known && proposers.iter().all(lacks_quorum)).then_some("no proposer reaches a quorum")
-}
-
-/// Whether proposers that never wait have been spoiling each other's ballots for a while.
-fn is_duel(cluster: &Nodes<'_>) -> bool {
-    !cluster.params().on(BACK_OFF)
-        && last_round(cluster) >= DUEL_ROUNDS
-        && proposers(cluster).len() > 1
-}
-
-fn proposers(cluster: &Nodes<'_>) -> Vec<NodeId> {
-    cluster.up().filter(|(.., memory)| memory.proposer.is_some()).map(|(node, ..)| node).collect()
-}
-
-fn last_round(cluster: &Nodes<'_>) -> u32 {
-    cluster.ids().filter_map(|node| Some(cluster.disk(node)?.highest)).max().unwrap_or(0)
-}
-
 fn is_at_rest(cluster: &Nodes<'_>) -> bool {
     cluster.up().all(|(.., memory)| memory.proposer.is_none())
         && cluster.messages().next().is_none()
@@ -78,12 +46,6 @@ fn is_at_rest(cluster: &Nodes<'_>) -> bool {
 /// The running nodes that have not learned the outcome.
 fn unaware(cluster: &Nodes<'_>) -> impl Iterator<Item = NodeId> {
     cluster.up().filter(|(_, disk, _)| disk.learned.is_none()).map(|(node, ..)| node)
-}
-
-/// How many acceptors a ballot needs for both of its phases.
-fn needed(cluster: &Nodes<'_>) -> u16 {
-    let size = |phase| quorum(cluster.params(), phase, cluster.nodes());
-    size(PHASE_1).max(size(PHASE_2))
 }
 
 fn ballot_won(after: &After<'_>) -> Option<String> {

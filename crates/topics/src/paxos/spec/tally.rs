@@ -1,7 +1,7 @@
 //! Who accepted what, over all of a run. No node knows this: an acceptor keeps only its last
 //! acceptance, and a value is chosen the moment a quorum has accepted it, before anybody hears of it.
 
-use super::ballot::Ballot;
+use crate::paxos::ballot::Ballot;
 use engine::sim::{Broken, NodeId, Operation, Outcome, World};
 
 /// A place in the log. Where a single value is chosen there is one, 0.

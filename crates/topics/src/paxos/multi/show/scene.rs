@@ -1,10 +1,10 @@
 //! Each node's log, slot by slot: solid where it knows what is chosen, and open where it has a gap.
 
-use super::params::PHASE_1;
-use super::show::tone;
-use super::{Message, Multi, Phase, Stable};
+use super::tone;
 use crate::common::quorum::quorum;
 use crate::common::scene::{asking, dress_messages, dress_nodes, meaning};
+use crate::paxos::multi::params::PHASE_1;
+use crate::paxos::multi::{Message, Multi, Phase, Stable};
 use engine::sim::scene::{Fill, Knob, Log, Look, Piece, Scene, Seat, Symbol};
 use engine::sim::{Cluster, Tone};
 
