@@ -15,33 +15,30 @@
 //! The code and its released names say customer and dispatcher, as the textbooks do. What a reader
 //! sees says request and load balancer.
 
-mod clients;
-mod desk;
-mod exhibits;
-mod facts;
-mod free_play;
 pub mod law;
 pub mod meter;
 pub mod params;
-mod plots;
 mod response;
 mod round_trip;
-mod scene;
-mod sizing;
+mod rules {
+    pub mod clients;
+    pub mod desk;
+    pub mod station;
+}
+mod show;
+mod spec;
 mod state;
-mod station;
-mod target;
 pub mod theory;
-mod watch;
 
-use super::{Entry, Topic};
+use crate::{Entry, Topic};
 use engine::sim::{
     CommandId, Conditions, Context, Env, Erased, ExhibitKind, FastForward, Latency, Node, NodeId,
     Outcome, ParamSpec, Protocol,
 };
-use law::unit;
 use meter::Visit;
-pub use sizing::{Demand, Plan, plan, servers_needed};
+use rules::{clients, desk, station};
+pub use show::sizing::{Demand, Plan, plan, servers_needed};
+use spec::watch;
 pub use state::{Command, Desk, Message, Stable, Station, Timer, Volatile};
 
 type Cx<'a> = Context<'a, Queueing>;

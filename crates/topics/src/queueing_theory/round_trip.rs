@@ -2,8 +2,8 @@
 //! dispatcher, and the next customer travels back.
 
 use super::Queueing;
-use super::facts::desk;
 use super::params::{self, Dispatch};
+use super::spec::desk;
 use super::state::{DISPATCHER, FIRST_SERVER, Message};
 use super::theory::Model;
 use engine::sim::{Cluster, Transition};

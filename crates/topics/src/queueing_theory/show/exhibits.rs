@@ -1,11 +1,11 @@
 //! What is shown beside the cluster: theory and measurement, in numbers and in curves.
 
-use super::facts::{desk, stations};
 use super::sizing::{self, Demand};
-use super::state::{Desk, FIRST_SERVER};
-use super::theory::{Kind, Model, Theory, Wait};
-use super::{Queueing, params, response, round_trip};
 use crate::common::text::{percent, seconds_as_ms};
+use crate::queueing_theory::spec::{desk, stations};
+use crate::queueing_theory::state::{Desk, FIRST_SERVER};
+use crate::queueing_theory::theory::{Kind, Model, Theory, Wait};
+use crate::queueing_theory::{Queueing, params, response, round_trip};
 use engine::check::statistics::{Estimate, Settled, wilson};
 use engine::sim::series::number;
 use engine::sim::{

@@ -1,14 +1,14 @@
 //! What an observer sees who reads every message: who stands in which line, and how many customers
 //! each server has.
 
-use super::Queueing;
-use super::desk::position;
-use super::facts::{desk, stations};
-use super::params::{self, COMPARED, Dispatch, ROOM};
-use super::plots::Past;
-use super::round_trip::RoundTrips;
-use super::state::{DISPATCHER, FIRST_SERVER, Message, server};
+use super::past::Past;
 use super::target::Unserved;
+use super::{desk, stations};
+use crate::queueing_theory::Queueing;
+use crate::queueing_theory::params::{self, COMPARED, Dispatch, ROOM};
+use crate::queueing_theory::round_trip::RoundTrips;
+use crate::queueing_theory::rules::desk::position;
+use crate::queueing_theory::state::{DISPATCHER, FIRST_SERVER, Message, server};
 use engine::sim::{NodeId, Status, Transition};
 use std::collections::VecDeque;
 
@@ -22,10 +22,10 @@ pub struct Watch {
     pub(super) breach: Option<Breach>,
     /// A bit for each server that has been idle beside the shared queue since this round began. It is 0
     /// between two rounds.
-    pub(super) round: u32,
-    pub(super) unserved: Unserved,
-    pub(super) round_trips: RoundTrips,
-    pub(super) past: Past,
+    pub round: u32,
+    pub unserved: Unserved,
+    pub round_trips: RoundTrips,
+    pub past: Past,
 }
 
 /// What went wrong in the last step.
@@ -42,7 +42,7 @@ pub enum Breach {
 type Step<'a> = Transition<'a, Queueing>;
 
 impl Watch {
-    pub(super) fn observe(&mut self, seen: &Step<'_>) {
+    pub fn observe(&mut self, seen: &Step<'_>) {
         self.breach = None;
         self.round_trips.observe(seen);
         self.lines.resize(seen.nodes().into(), VecDeque::new());

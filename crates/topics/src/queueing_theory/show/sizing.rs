@@ -7,9 +7,9 @@
 //! square root). Even arrivals take the 1 out of (1 + C²)/2, as in the formula of Allen and Cunneen.
 //! Bursts are sized for the rate within a burst, which is on the safe side.
 
-use super::params::{self, Arrivals, BURST_TIMES};
-use super::theory::{Wait, erlang_c};
 use crate::common::text::{percent, seconds_as_ms};
+use crate::queueing_theory::params::{self, Arrivals, BURST_TIMES};
+use crate::queueing_theory::theory::{Wait, erlang_c};
 use engine::sim::series::number;
 use engine::sim::{Cell, Ledger, LedgerRow, Params, Tone};
 

@@ -1,13 +1,13 @@
 //! What a fault does to the customers, who never retry, and to the dispatcher's count of them.
 
-use super::Queueing;
-use super::desk::customers_at;
-use super::params::SERVICE;
-use super::state::{CLIENTS, DISPATCHER, FIRST_SERVER, Message, Volatile};
-use super::target::{is_blind, is_losing};
-use super::watch::Watch;
 use crate::common::absence::{absent, lost_anyway, out_of_reach};
 use crate::common::text::{several, whole_ms};
+use crate::queueing_theory::Queueing;
+use crate::queueing_theory::params::SERVICE;
+use crate::queueing_theory::rules::desk::customers_at;
+use crate::queueing_theory::spec::target::{is_blind, is_losing};
+use crate::queueing_theory::spec::watch::Watch;
+use crate::queueing_theory::state::{CLIENTS, DISPATCHER, FIRST_SERVER, Message, Volatile};
 use engine::sim::free_play::{Aftermath, Fault, Work};
 use engine::sim::{Cluster, NodeId};
 

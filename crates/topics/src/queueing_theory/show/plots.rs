@@ -1,18 +1,15 @@
 //! The plots below the lanes: how many have waited in the course of the run, and what load does to the wait.
 
-use super::Queueing;
-use super::facts::desk;
-use super::round_trip;
-use super::state::{CLIENTS, FIRST_SERVER};
-use super::theory::Model;
-use crate::common::outages::{Outages, Window};
-use crate::common::samples::Samples;
+use crate::common::outages::Window;
 use crate::common::text::{ms_or_seconds, percent, seconds};
+use crate::queueing_theory::spec::desk;
+use crate::queueing_theory::spec::past::Past;
+use crate::queueing_theory::state::{CLIENTS, FIRST_SERVER};
+use crate::queueing_theory::theory::Model;
+use crate::queueing_theory::{Queueing, round_trip};
 use engine::sim::scene::{Fill, Marker, Plot, Stroke};
-use engine::sim::{Cluster, NodeId, Status, Tone, Transition};
+use engine::sim::{Cluster, NodeId, Status, Tone};
 
-const SAMPLES_MAX: usize = 240;
-const SAMPLES_APART_MS: u32 = 100;
 /// A young run is plotted on this much time.
 const WINDOW_US_MIN: u64 = 45_000_000;
 /// The share of the width up to the present, and that of the height up to the longest line.
@@ -26,48 +23,7 @@ const LENGTH_MIN: u32 = 6;
 /// The loads at which the curve of the wait is computed, in percent. The last one sets its scale.
 const LOADS: [u8; 16] = [1, 15, 30, 40, 50, 60, 67, 73, 78, 82, 86, 89, 91, 93, 95, 96];
 
-/// What the lines were in the course of the run. Unlike the dispatcher's measurement, it never starts over.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub struct Past {
-    /// How many waited in all lines together, and how many had been lost by then.
-    samples: Samples<(u32, u32), SAMPLES_MAX>,
-    lost: u32,
-    /// The most that have waited in one line.
-    pub longest: usize,
-    outages: Outages,
-}
-
-impl Default for Past {
-    fn default() -> Self {
-        let samples = Samples::every(SAMPLES_APART_MS);
-        Past { samples, lost: 0, longest: 0, outages: Outages::default() }
-    }
-}
-
 impl Past {
-    /// Takes in a step that lost so many customers, and left lines of these lengths.
-    pub fn observe(
-        &mut self,
-        seen: &Transition<'_, Queueing>,
-        lost: u64,
-        lengths: impl Iterator<Item = usize> + Clone,
-    ) {
-        self.outages.observe(seen);
-        let now_us = seen.world().now_us().cast_signed();
-        // In a search no time passes, and its states must not differ by their past.
-        if now_us == 0 {
-            return;
-        }
-
-        self.lost += lost as u32;
-        self.longest = lengths.clone().fold(self.longest, usize::max);
-        let counts = (lengths.sum::<usize>() as u32, self.lost);
-        let is_news = self.samples.taken.last().is_none_or(|(_, last)| *last != counts);
-        if is_news && self.samples.is_due(now_us) {
-            self.samples.take(now_us, counts);
-        }
-    }
-
     /// How many have waited, up to the `waiting` of the present.
     pub fn plot(&self, cluster: &Cluster<'_, Queueing>, waiting: usize, now_us: u64) -> Plot {
         let length_us = WINDOW_US_MIN.max((now_us as f64 / USED.0) as u64);

@@ -1,12 +1,12 @@
 //! Whether customers meet the wait target. Those who never get served count too: a measurement of the
 //! served alone looks best when the servers are dead.
 
-use super::Queueing;
-use super::desk::INSIDE_MAX;
-use super::facts::{desk, stations};
-use super::params::{self, Dispatch, SERVICE, TARGET};
-use super::state::{CLIENTS, Customer, DISPATCHER, Desk, FIRST_SERVER, Message};
+use super::{desk, stations};
 use crate::common::text::seconds_as_ms;
+use crate::queueing_theory::Queueing;
+use crate::queueing_theory::params::{self, Dispatch, SERVICE, TARGET};
+use crate::queueing_theory::rules::desk::INSIDE_MAX;
+use crate::queueing_theory::state::{CLIENTS, Customer, DISPATCHER, Desk, FIRST_SERVER, Message};
 use engine::sim::series::number;
 use engine::sim::{Bindings, Cluster, NodeId, Observation, Params, Status, Transition, World};
 
@@ -21,7 +21,7 @@ pub struct Unserved {
     /// When the measurement began.
     since_us: i64,
     /// Customers lost since then, in the network or in a crash.
-    pub(super) lost: u64,
+    pub lost: u64,
     /// Whether a line has grown long, and has not yet shrunk to a quarter of that.
     is_backed_up: bool,
 }

@@ -1,9 +1,9 @@
 //! Where customers come from: gaps between arrivals, drawn one at a time. Knows no server.
 
-use super::law::exponential;
-use super::params::{self, ARRIVALS_PER_MIN, Arrivals, BURST, BURST_TIMES};
-use super::state::{Clients, DISPATCHER, Message, Timer};
-use super::{Cx, unit};
+use crate::queueing_theory::Cx;
+use crate::queueing_theory::law::{exponential, unit};
+use crate::queueing_theory::params::{self, ARRIVALS_PER_MIN, Arrivals, BURST, BURST_TIMES};
+use crate::queueing_theory::state::{Clients, DISPATCHER, Message, Timer};
 
 /// Most silences in a row without an arrival in between.
 const SILENCES_MAX: u32 = 64;

@@ -1,17 +1,20 @@
 //! The queues as requests in line, colored by how long they have waited, and the requests that were lost.
 
-use super::facts::{desk, stations};
-use super::params::{
-    self, ARRIVALS_PER_MIN, Arrivals, COMPARED, Dispatch, FRESH, IN_ORDER, REFUSE, ROOM, SERVICE,
-};
-use super::round_trip::{self, round_trip_us};
-use super::state::{CLIENTS, Customer, DISPATCHER, Desk, FIRST_SERVER, Message, Timer};
-use super::target::{is_losing, measured_wait_us};
-use super::theory::{Kind, Model};
-use super::watch::Watch;
-use super::{Queueing, plots, response};
+use super::plots;
 use crate::common::scene::time_left;
 use crate::common::text::{ms_or_seconds, percent};
+use crate::queueing_theory::params::{
+    self, ARRIVALS_PER_MIN, Arrivals, COMPARED, Dispatch, FRESH, IN_ORDER, REFUSE, ROOM, SERVICE,
+};
+use crate::queueing_theory::round_trip::{self, round_trip_us};
+use crate::queueing_theory::spec::target::{is_losing, measured_wait_us};
+use crate::queueing_theory::spec::watch::Watch;
+use crate::queueing_theory::spec::{desk, stations};
+use crate::queueing_theory::state::{
+    CLIENTS, Customer, DISPATCHER, Desk, FIRST_SERVER, Message, Timer,
+};
+use crate::queueing_theory::theory::{Kind, Model};
+use crate::queueing_theory::{Queueing, response};
 use engine::sim::scene::{
     Board, Fill, Knob, Level, Line, Lines, Piece, Scene, Seat, Slider, Staging,
 };

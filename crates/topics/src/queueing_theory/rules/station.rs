@@ -1,8 +1,9 @@
 //! A server: it serves one customer at a time, and the others wait in its queue.
 
-use super::params::{self, Dispatch, IN_ORDER, REFUSE, ROOM, SERVICE};
-use super::state::{Customer, DISPATCHER, Message, Stable, Station, Timer};
-use super::{Cx, unit};
+use crate::queueing_theory::Cx;
+use crate::queueing_theory::law::unit;
+use crate::queueing_theory::params::{self, Dispatch, IN_ORDER, REFUSE, ROOM, SERVICE};
+use crate::queueing_theory::state::{Customer, DISPATCHER, Message, Stable, Station, Timer};
 use std::collections::VecDeque;
 
 pub fn handle_serve(

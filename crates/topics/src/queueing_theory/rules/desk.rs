@@ -4,12 +4,15 @@
 //! It does not see the servers' queues. It counts the customers that it sent to each server and that
 //! are not done, as most load balancers do ("least connections").
 
-use super::meter::{Meter, Visit};
-use super::params::{
+use super::station;
+use crate::queueing_theory::Cx;
+use crate::queueing_theory::meter::{Meter, Visit};
+use crate::queueing_theory::params::{
     self, COMPARED, COUNT_ERRORS, Dispatch, FRESH, LOOK, REFUSE, ROOM, SERVICE, STALE,
 };
-use super::state::{Customer, Decision, Desk, FIRST_SERVER, Message, Timer, server};
-use super::{Cx, station};
+use crate::queueing_theory::state::{
+    Customer, Decision, Desk, FIRST_SERVER, Message, Timer, server,
+};
 use engine::sim::{NodeId, Params};
 
 /// How long an error counts as an open request.
