@@ -4,7 +4,8 @@
 //! for a higher term than any in them. But if one of their leaders could not have been elected, they
 //! say nothing about Raft, and nothing is promised.
 
-use super::{Cx, NODES_MAX, This, contact, params, server};
+use super::rules::{contact, server};
+use super::{Cx, NODES_MAX, This, params};
 use crate::leader_election::raft::invariants::mismatch;
 use crate::leader_election::raft::log::Entry;
 use crate::leader_election::raft::members::Members;

@@ -6,22 +6,20 @@
 //!
 //! - `command`, `message`, `params`, `configuration`: what there is.
 //! - `server`, `membership`, `contact`, `given`: what happens.
-//! - `promises`, `facts`, `show`, `scene`, `knobs`: what an observer sees.
+//! - `spec`, `show`: what an observer sees.
 
 mod command;
 mod configuration;
-mod contact;
-mod facts;
-mod free_play;
 mod given;
-mod knobs;
-mod membership;
 mod message;
 mod params;
-mod promises;
-mod scene;
-mod server;
+mod rules {
+    pub mod contact;
+    pub mod membership;
+    pub mod server;
+}
 mod show;
+mod spec;
 
 use crate::leader_election::raft::invariants::Ghost;
 use crate::leader_election::raft::state::{Stable, Volatile};
@@ -33,6 +31,7 @@ use engine::sim::{
     ParamSpec, Params, Protocol,
 };
 use message::Message;
+use rules::{membership, server};
 
 type Cx<'a> = Context<'a, RaftLog>;
 type This<'a> = Node<'a, RaftLog>;

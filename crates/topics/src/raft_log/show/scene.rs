@@ -1,14 +1,15 @@
 //! All logs below each other, index by index, as the paper draws them.
 
-use super::configuration::in_words;
-use super::show::{entry_in_words, has_outsiders, members_of, shown};
-use super::{RaftLog, knobs};
+use super::{entry_in_words, has_outsiders, knobs, shown};
 use crate::leader_election::raft::Index;
 use crate::leader_election::raft::invariants::{Ghost, mismatch};
 use crate::leader_election::raft::log::Entry;
 use crate::leader_election::raft::scene::{legend, piece_id};
 use crate::leader_election::raft::state::{Stable, Standing, Volatile};
 use crate::leader_election::raft::view::tone;
+use crate::raft_log::RaftLog;
+use crate::raft_log::configuration::in_words;
+use crate::raft_log::spec::members_of;
 use engine::sim::scene::{Fill, Log, Piece, Scene, Seat};
 use engine::sim::{Cluster, NodeId};
 

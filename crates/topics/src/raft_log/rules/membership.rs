@@ -1,11 +1,11 @@
 //! Changes of members, one server at a time (thesis §4.1, §4.2).
 
-use super::configuration::{Change, Configuration, in_words};
-use super::params::{ONE_CHANGE_AT_A_TIME, OWN_TERM_FIRST};
 use super::server::{self, NOT_THE_LEADER};
-use super::{Cx, This};
 use crate::leader_election::raft::members::Members;
 use crate::leader_election::raft::{self, Server};
+use crate::raft_log::configuration::{Change, Configuration, in_words};
+use crate::raft_log::params::{ONE_CHANGE_AT_A_TIME, OWN_TERM_FIRST};
+use crate::raft_log::{Cx, This};
 use engine::sim::CommandId;
 
 pub const CHANGE_IS_OPEN: &str = "the last change is not committed yet";

@@ -1,12 +1,13 @@
 //! How long a leader counts as alive. While it does, removed servers are ignored (thesis §4.2.3). That
 //! has to end when it loses its majority (§6.2): a candidate may have joined without its knowledge.
 
-use super::params::{self, SLOW_TIMERS};
-use super::{Cx, This, server};
+use super::server;
 use crate::leader_election::raft::members::Members;
 use crate::leader_election::raft::message::Message;
 use crate::leader_election::raft::state::Standing;
 use crate::leader_election::raft::{self, Server, Term, Timer};
+use crate::raft_log::params::{self, SLOW_TIMERS};
+use crate::raft_log::{Cx, This};
 use engine::sim::NodeId;
 
 /// A removed server hears no heartbeats, and its elections would depose each leader. The thesis ignores

@@ -1,8 +1,6 @@
 //! What a fault does to the log: an entry is committed anyway, is stuck, or is overwritten. Elections
 //! and lost messages get lesson 8's answers.
 
-use super::RaftLog;
-use super::configuration::Configuration;
 use crate::common::absence::absent;
 use crate::common::quorum::majority;
 use crate::leader_election::raft::free_play::{
@@ -11,6 +9,8 @@ use crate::leader_election::raft::free_play::{
 use crate::leader_election::raft::invariants::Ghost;
 use crate::leader_election::raft::message::range;
 use crate::leader_election::raft::{Index, Log};
+use crate::raft_log::RaftLog;
+use crate::raft_log::configuration::Configuration;
 use engine::sim::free_play::{Aftermath, Ask, Fault, Work};
 use engine::sim::{Cluster, NodeId};
 

@@ -1,12 +1,12 @@
 //! The buttons under the logs: the moves that make sense in the cluster's present state.
 
-use super::RaftLog;
-use super::configuration::Configuration;
-use super::params::{PREVIOUS_TERM_CHECKED, SLOW_TIMERS};
+use super::has_outsiders;
 use super::scene::Up;
-use super::show::has_outsiders;
 use crate::common::scene::{asking, crashing, firing};
 use crate::leader_election::raft::Timer;
+use crate::raft_log::RaftLog;
+use crate::raft_log::configuration::Configuration;
+use crate::raft_log::params::{PREVIOUS_TERM_CHECKED, SLOW_TIMERS};
 use engine::sim::scene::{Knob, Typing};
 use engine::sim::{Choice, Cluster, NodeId, Status};
 

@@ -1,4 +1,6 @@
-//! What this Raft assumes, and the progress that it promises.
+//! What this Raft promises: liveness and assumptions.
+
+pub mod facts;
 
 use super::RaftLog;
 use super::command::Command;
@@ -7,11 +9,13 @@ use super::params::{SPARES, of_raft};
 use crate::common::sources::{FIXED_SETTING, PLAYGROUND_LIMIT};
 use crate::common::timing::TIMERS_FIT;
 use crate::leader_election::raft::Log;
+use crate::leader_election::raft::members::Members;
 use crate::leader_election::raft::promises::{
     bad_timing, leader_is_done, why_leaderless, within_us,
 };
 use engine::sim::{
-    Assumption, Choice, Commands, Liveness, NodeId, Operation, Outcome, Status, Step, World,
+    Assumption, Choice, Cluster, Commands, Liveness, NodeId, Operation, Outcome, Status, Step,
+    World,
 };
 
 const PROGRESS: &str = "leader-commits";
@@ -141,4 +145,9 @@ fn can_anyone_lead(world: &World, reaches: &dyn Fn(NodeId, NodeId) -> bool) -> b
         };
         members.iter().filter(would_follow).count() >= members.quorum()
     })
+}
+
+/// The members that a node with this log counts.
+pub fn members_of(cluster: &Cluster<'_, RaftLog>, log: &Log) -> Members {
+    Configuration::of(log, cluster.nodes(), cluster.params()).members
 }

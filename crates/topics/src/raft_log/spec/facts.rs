@@ -1,10 +1,6 @@
 //! What captions and goals refer to by name: elections, the log, and changes of members.
 
-use super::RaftLog;
-use super::command::Command;
-use super::configuration::{Change, in_words};
-use super::membership::{CHANGE_IS_OPEN, TERM_IS_NEW};
-use super::show::members_of;
+use super::members_of;
 use crate::common::roles;
 use crate::leader_election::raft::facts::{
     about_entry, about_leader, election_started, entry_appended, entry_committed, entry_deleted,
@@ -14,6 +10,10 @@ use crate::leader_election::raft::facts::{
 use crate::leader_election::raft::message::{Appended, Message, Verdict};
 use crate::leader_election::raft::state::Volatile;
 use crate::leader_election::raft::{Index, Term};
+use crate::raft_log::RaftLog;
+use crate::raft_log::command::Command;
+use crate::raft_log::configuration::{Change, in_words};
+use crate::raft_log::rules::membership::{CHANGE_IS_OPEN, TERM_IS_NEW};
 use engine::sim::{Bindings, Choice, Commands, Fact, NodeId, Observation, Outcome};
 
 type Seen<'a> = Observation<'a, RaftLog>;

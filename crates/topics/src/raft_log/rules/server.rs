@@ -1,13 +1,14 @@
 //! A node's steps: Raft's rules, run among the members that its own log names.
 
-use super::configuration::Configuration;
-use super::message::Message;
-use super::params::{self, PREVIOUS_TERM_CHECKED};
-use super::{Cx, This, contact, membership};
+use super::{contact, membership};
 use crate::leader_election::raft::members::Members;
 use crate::leader_election::raft::message::Message as RaftMessage;
 use crate::leader_election::raft::state::{Stable, Standing, Volatile};
 use crate::leader_election::raft::{self, Index, Log, Raft, Server, Timer, replication};
+use crate::raft_log::configuration::Configuration;
+use crate::raft_log::message::Message;
+use crate::raft_log::params::{self, PREVIOUS_TERM_CHECKED};
+use crate::raft_log::{Cx, This};
 use engine::sim::{CommandId, Context, NodeId, Outcome, Protocol};
 
 pub const NOT_THE_LEADER: &str = "not the leader";

@@ -1,13 +1,18 @@
 //! What a node shows of itself, by the paper's names, and the table of all logs.
 
-use super::configuration::{Change, Configuration, in_words};
-use super::{RaftLog, facts, free_play, promises, scene};
+mod free_play;
+mod knobs;
+mod scene;
+
+use super::RaftLog;
+use super::configuration::{Change, in_words};
+use super::spec::{self, facts, members_of};
 use crate::leader_election::raft::invariants::{self, Ghost};
 use crate::leader_election::raft::log::Entry;
 use crate::leader_election::raft::members::Members;
 use crate::leader_election::raft::state::{Stable, Volatile};
 use crate::leader_election::raft::view::{as_leader, name, tone};
-use crate::leader_election::raft::{Index, Log, Raft, Timer};
+use crate::leader_election::raft::{Index, Raft, Timer};
 use engine::sim::free_play::FreePlay;
 use engine::sim::scene::{Board, Scene, Seats, Staging};
 use engine::sim::{
@@ -24,8 +29,8 @@ impl Observe for RaftLog {
     const FACTS: &'static [Fact<Self>] = facts::ALL;
     const FREE_PLAY: Option<FreePlay<Self>> =
         Some(FreePlay::new(free_play::consequence, free_play::next_work));
-    const ASSUMPTIONS: &'static [Assumption] = promises::ASSUMPTIONS;
-    const LIVENESS: &'static [Liveness] = promises::LIVENESS;
+    const ASSUMPTIONS: &'static [Assumption] = spec::ASSUMPTIONS;
+    const LIVENESS: &'static [Liveness] = spec::LIVENESS;
 
     fn observe(ghost: &mut Ghost, seen: &Transition<'_, Self>) {
         ghost.observe(seen);
@@ -58,11 +63,6 @@ impl Observe for RaftLog {
     fn exhibits(cluster: &Cluster<'_, Self>, _: &Ghost, _: &Trace) -> Vec<Exhibit> {
         vec![logs(cluster).into()]
     }
-}
-
-/// The members that a node with this log counts.
-pub fn members_of(cluster: &Cluster<'_, RaftLog>, log: &Log) -> Members {
-    Configuration::of(log, cluster.nodes(), cluster.params()).members
 }
 
 /// Whether any node counts other members than all nodes.
