@@ -6,18 +6,17 @@
 //!
 //! - `claim`, `message`, `params`: what there is.
 //! - `log`, `quorum`: what happens.
-//! - `promises`, `facts`, `free_play`, `show`, `scene`: what an observer sees.
+//! - `spec`, `show`: what an observer sees.
 
 mod claim;
-mod facts;
-mod free_play;
-mod log;
 mod message;
 mod params;
-mod promises;
-mod quorum;
-mod scene;
+mod rules {
+    pub mod log;
+    pub mod quorum;
+}
 mod show;
+mod spec;
 
 use crate::Entry;
 use crate::leader_election::raft::state::{Stable, Volatile};
@@ -27,6 +26,7 @@ use engine::sim::{
     CommandId, Conditions, Context, Env, Erased, Latency, Node, NodeId, ParamSpec, Protocol,
 };
 use message::Message;
+use rules::{log, quorum};
 
 type Cx<'a> = Context<'a, SeatSale>;
 type This<'a> = Node<'a, SeatSale>;
@@ -84,7 +84,7 @@ impl Protocol for SeatSale {
     type Message = Message;
     type Timer = Timer;
     type Command = Buyer;
-    type Ghost = promises::Owners;
+    type Ghost = spec::Owners;
 
     const PARAMS: &'static [ParamSpec] = params::PARAMS;
 

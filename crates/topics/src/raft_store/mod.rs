@@ -5,31 +5,31 @@
 //!
 //! - `request`, `message`, `params`: what there is.
 //! - `client`, `server`, `reads`, `machine`: what happens.
-//! - `history`, `promises`, `facts`, `show`, `scene`: what an observer sees.
+//! - `spec`, `show`: what an observer sees.
 
-mod client;
-mod facts;
-mod history;
-mod machine;
 mod message;
 mod params;
-mod promises;
-mod reads;
 mod request;
-mod scene;
-mod server;
+mod rules {
+    pub mod client;
+    mod machine;
+    mod reads;
+    pub mod server;
+}
 mod show;
+mod spec;
 
 use crate::leader_election::raft::Raft;
 use crate::{Entry, Topic, Workload};
-use client::Client;
 use engine::sim::{
     CommandId, Conditions, Context, Env, Erased, ExhibitKind, Latency, Node, NodeId, Outcome,
     ParamSpec, Protocol, TimerInfo, Timers,
 };
 use message::Message;
 use request::{Command, Serial};
-use server::{Server, ServerDisk, ServerMemory};
+use rules::client::Client;
+use rules::server::{self, Server, ServerDisk, ServerMemory};
+use spec::history;
 
 type RaftStable = <Raft as Protocol>::Stable;
 type RaftVolatile = <Raft as Protocol>::Volatile;

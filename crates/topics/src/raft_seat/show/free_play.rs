@@ -1,10 +1,10 @@
 //! What a fault does to the sale: claims are still decided, or nobody can decide them.
 
-use super::claim::{Answer, Buyer};
-use super::promises::{Owners, leader, why_too_few};
-use super::{SeatSale, params};
 use crate::common::absence::lost_anyway;
 use crate::common::reach::running;
+use crate::raft_seat::claim::{Answer, Buyer};
+use crate::raft_seat::spec::{Owners, leader, why_too_few};
+use crate::raft_seat::{SeatSale, params};
 use engine::sim::free_play::{Aftermath, Ask, Work};
 use engine::sim::{Cluster, Outcome};
 

@@ -1,17 +1,25 @@
-//! What the sale assumes and promises: at most one owner, and a leader that decides its claims.
+//! What the sale promises: invariants, liveness, and assumptions.
+
+pub mod facts;
 
 use super::claim::{Answer, Buyer};
 use super::{SeatSale, params};
 use crate::common::reach::why_no_quorum;
 use crate::common::timing::{PROMPT, is_prompt};
 use crate::leader_election::raft::promises::why_leaderless;
-use engine::sim::{Assumption, Broken, Cluster, Liveness, NodeId, Transition, World};
+use engine::sim::{Assumption, Broken, Cluster, Invariant, Liveness, NodeId, Transition, World};
 
 const DECIDED: &str = "claims-decided";
 /// The longest latency that suits Raft's default timeouts.
 const LATENCY_US_MAX: u64 = 60_000;
 /// Elections succeed by chance, so this allows for fifteen of them.
 const DECIDED_WITHIN_US: u64 = 9_000_000;
+
+pub const INVARIANTS: &[Invariant<SeatSale>] = &[Invariant {
+    name: "one-owner",
+    sentence: "At most one buyer is ever told that the seat is theirs.",
+    check: |_, owners| owners.check(),
+}];
 
 /// The ghost: for each buyer, the node that first granted the seat.
 #[derive(Clone, PartialEq, Hash, Debug, Default)]

@@ -1,9 +1,9 @@
 //! The obvious way, which fails: read the seat from a quorum, and write it to one if it was free.
 
-use super::claim::{Answer, Buyer};
 use super::log::is_taken;
-use super::message::Message;
-use super::{Cx, This, params};
+use crate::raft_seat::claim::{Answer, Buyer};
+use crate::raft_seat::message::Message;
+use crate::raft_seat::{Cx, This, params};
 use engine::sim::{CommandId, NodeId};
 
 /// A claim that waits for a quorum.

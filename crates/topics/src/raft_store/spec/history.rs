@@ -1,8 +1,8 @@
 //! What the clients asked and were told: the judge's verdict on it, and its export.
 
-use super::message::Message;
-use super::request::{KEYS, Request};
-use super::{CLIENTS, Memory, SERVERS, Store};
+use crate::raft_store::message::Message;
+use crate::raft_store::request::{KEYS, Request};
+use crate::raft_store::{CLIENTS, Memory, SERVERS, Store};
 use crate::run_history::{Change, Clients, Object, Recorder};
 use engine::sim::{Broken, NodeId, Transition};
 use judge::{Action, DataType, History, Model, Operation, Outcome, Value, consistency};

@@ -3,11 +3,13 @@
 //! A server applies an entry in the step that commits it, so its state machine is never behind a
 //! read index, and no read has to remember one.
 
-use super::message::{Message, Round};
-use super::params::{self, FROM_THE_QUESTION, LEASE, OWN_TERM_FIRST, Reads, WITHHOLD_VOTES};
-use super::request::Request;
 use super::server::{Server, ServerDisk};
-use super::{CLIENTS, Cx, SERVERS, Timer};
+use crate::raft_store::message::{Message, Round};
+use crate::raft_store::params::{
+    self, FROM_THE_QUESTION, LEASE, OWN_TERM_FIRST, Reads, WITHHOLD_VOTES,
+};
+use crate::raft_store::request::Request;
+use crate::raft_store::{CLIENTS, Cx, SERVERS, Timer};
 use engine::sim::{NodeId, Params};
 
 /// What a leader keeps in order to answer reads. New in each term.

@@ -1,10 +1,13 @@
-//! What the store shows of itself: its invariant, roles, and the state of a node.
+//! What the store shows of itself: roles, and the state of a node.
 
-use super::client::Client;
-use super::history::Calls;
+mod scene;
+
 use super::request::{KEYS, Serial};
-use super::server::{ServerDisk, ServerMemory};
-use super::{Disk, Memory, NODES, RaftTimer, SERVERS, Store, Timer, facts, promises, scene};
+use super::rules::client::Client;
+use super::rules::server::{ServerDisk, ServerMemory};
+use super::spec::history::Calls;
+use super::spec::{self, facts};
+use super::{Disk, Memory, NODES, RaftTimer, SERVERS, Store, Timer};
 use crate::common::roles;
 use crate::leader_election::raft::Raft;
 use engine::sim::scene::{Scene, Staging};
@@ -17,14 +20,10 @@ use std::ops::Range;
 
 impl Observe for Store {
     const TUNING: Tuning = super::params::TUNING;
-    const INVARIANTS: &'static [Invariant<Self>] = &[Invariant {
-        name: "linearizable",
-        sentence: "Each request seems to take effect once, at one moment between its call and its answer.",
-        check: |_, calls| calls.check(),
-    }];
+    const INVARIANTS: &'static [Invariant<Self>] = spec::INVARIANTS;
     const FACTS: &'static [Fact<Self>] = facts::ALL;
-    const ASSUMPTIONS: &'static [Assumption] = promises::ASSUMPTIONS;
-    const LIVENESS: &'static [Liveness] = promises::LIVENESS;
+    const ASSUMPTIONS: &'static [Assumption] = spec::ASSUMPTIONS;
+    const LIVENESS: &'static [Liveness] = spec::LIVENESS;
 
     fn layout(_: u16, _: &Params) -> Layout {
         // With a client on each side of server 0, no link runs behind a node.

@@ -1,13 +1,13 @@
 //! The store as the value that each server would answer with, above what the clients were told.
 
-use super::history::{Call, Calls};
-use super::message::Message;
-use super::params::{LEASE, Reads};
-use super::request::{KEYS, Request, VALUE_MAX};
-use super::server::{ServerDisk, ServerMemory};
-use super::{Disk, Memory, NODES, SERVERS, Store};
 use crate::common::scene::{asking, hue, latest, meaning, put_some, sent};
 use crate::common::text::whole_ms;
+use crate::raft_store::message::Message;
+use crate::raft_store::params::{LEASE, Reads};
+use crate::raft_store::request::{KEYS, Request, VALUE_MAX};
+use crate::raft_store::rules::server::{ServerDisk, ServerMemory};
+use crate::raft_store::spec::history::{Call, Calls};
+use crate::raft_store::{Disk, Memory, NODES, SERVERS, Store};
 use engine::sim::scene::{Board, Fill, Knob, Level, Piece, Scene, Seat, Seats, Slots, Staging};
 use engine::sim::{Cluster, NodeId, Params, Tone, Trace};
 

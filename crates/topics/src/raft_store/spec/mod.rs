@@ -1,4 +1,7 @@
-//! What the store assumes, and the progress that it promises.
+//! What the store promises: invariants, liveness, and assumptions.
+
+pub mod facts;
+pub mod history;
 
 use super::params::{self, LEASE, Reads};
 use super::{SERVERS, Store};
@@ -6,7 +9,7 @@ use crate::common::quorum::majority;
 use crate::common::reach::{can_ask, why_no_quorum};
 use crate::common::timing::{PROMPT, is_prompt};
 use crate::leader_election::raft::promises::why_leaderless;
-use engine::sim::{Assumption, Liveness, Params, World};
+use engine::sim::{Assumption, Invariant, Liveness, Params, World};
 
 const READS: &str = "Ongaro 2014, section 6.4";
 const LEASES: &str = "Ongaro 2014, section 6.4.1; the exact bound is this playground's";
@@ -21,6 +24,12 @@ const DRIFT_PERCENT_MAX: u32 = 5;
 const LATENCY_US_MAX: u64 = 60_000;
 /// Elections succeed by chance, so this allows for a dozen of them.
 const SERVED_WITHIN_US: u64 = 8_000_000;
+
+pub const INVARIANTS: &[Invariant<Store>] = &[Invariant {
+    name: "linearizable",
+    sentence: "Each request seems to take effect once, at one moment between its call and its answer.",
+    check: |_, calls| calls.check(),
+}];
 
 pub const ASSUMPTIONS: &[Assumption] = &[
     Assumption::durable_disks("Ongaro and Ousterhout 2014, figure 2 and section 2"),

@@ -1,12 +1,12 @@
 //! A server: Raft, the requests that go into its log, and the state machine that they come out to.
 
 use super::machine::Machine;
-use super::message::Message;
-use super::params::{self, Reads};
 use super::reads::{self, Reader};
-use super::request::Request;
-use super::{Cx, RaftMessage, RaftStable, RaftTimer, RaftVolatile, SERVERS, Timer};
 use crate::leader_election::raft::{self, Index, Raft};
+use crate::raft_store::message::Message;
+use crate::raft_store::params::{self, Reads};
+use crate::raft_store::request::Request;
+use crate::raft_store::{Cx, RaftMessage, RaftStable, RaftTimer, RaftVolatile, SERVERS, Timer};
 use engine::sim::{CommandId, Context, Node, NodeId, Protocol};
 
 #[derive(Clone, PartialEq, Hash, Debug, Default)]

@@ -1,8 +1,8 @@
 //! A client: it has one request open at a time, and repeats it until a leader answers (§6.2, §6.3).
 
-use super::message::Message;
-use super::request::{Command, Request, SERIAL_MAX, Serial};
-use super::{Cx, SERVERS, Timer};
+use crate::raft_store::message::Message;
+use crate::raft_store::request::{Command, Request, SERIAL_MAX, Serial};
+use crate::raft_store::{Cx, SERVERS, Timer};
 use engine::sim::{CommandId, NodeId, Outcome};
 
 /// About twice what a write takes.

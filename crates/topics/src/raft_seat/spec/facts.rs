@@ -1,9 +1,9 @@
 //! What captions and goals may wait for.
 
-use super::SeatSale;
-use super::claim::{Answer, Buyer};
-use super::quorum::Phase;
 use crate::common::roles;
+use crate::raft_seat::SeatSale;
+use crate::raft_seat::claim::{Answer, Buyer};
+use crate::raft_seat::rules::quorum::Phase;
 use engine::sim::{Bindings, Fact, Observation};
 
 type Seen<'a> = Observation<'a, SeatSale>;

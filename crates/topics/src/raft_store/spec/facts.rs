@@ -1,9 +1,9 @@
 //! What captions, goals, and stations may wait for.
 
-use super::message::Message;
-use super::request::Request;
-use super::{Store, Timer};
 use crate::common::roles;
+use crate::raft_store::message::Message;
+use crate::raft_store::request::Request;
+use crate::raft_store::{Store, Timer};
 use engine::sim::{Bindings, Choice, Fact, NodeId, Observation, Timers as _};
 
 type Seen<'a> = Observation<'a, Store>;

@@ -1,8 +1,8 @@
 //! The state machine that every server runs: the keys, and a session for each client (§6.3).
 
-use super::params::DEDUPLICATE;
-use super::request::{KEYS, Request, Serial};
-use super::{CLIENTS, Cx};
+use crate::raft_store::params::DEDUPLICATE;
+use crate::raft_store::request::{KEYS, Request, Serial};
+use crate::raft_store::{CLIENTS, Cx};
 
 #[derive(Clone, PartialEq, Hash, Debug, Default)]
 pub struct Machine {

@@ -1,11 +1,11 @@
 //! The seat as a state machine: claims go into Raft's log, and are decided as they come out.
 
-use super::claim::{Answer, Buyer};
-use super::message::Message;
-use super::params::DECIDE_IN_ORDER;
-use super::{Cx, Disk, This};
 use crate::leader_election::raft::state::Volatile;
 use crate::leader_election::raft::{Command, Raft};
+use crate::raft_seat::claim::{Answer, Buyer};
+use crate::raft_seat::message::Message;
+use crate::raft_seat::params::DECIDE_IN_ORDER;
+use crate::raft_seat::{Cx, Disk, This};
 use engine::sim::{CommandId, Context, Node, Outcome, Params, Protocol};
 
 /// Runs a handler of Raft's. Returns its answers to clients, each the index of an applied entry.

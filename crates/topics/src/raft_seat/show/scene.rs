@@ -1,11 +1,11 @@
 //! Each member's claims or its copy of the seat, above what the two buyers were told.
 
-use super::claim::{Answer, Buyer};
-use super::log::is_taken;
-use super::message::Message;
-use super::promises::Owners;
-use super::{Disk, Memory, SeatSale, params};
 use crate::common::scene::{color_messages, dress_nodes, hue, latest, put_filled, single};
+use crate::raft_seat::claim::{Answer, Buyer};
+use crate::raft_seat::message::Message;
+use crate::raft_seat::rules::log::is_taken;
+use crate::raft_seat::spec::Owners;
+use crate::raft_seat::{Disk, Memory, SeatSale, params};
 use engine::sim::scene::{Board, Fill, Look, Piece, Scene, Seat, Seats, Slots, Staging};
 use engine::sim::{Cluster, Commands, Tone};
 

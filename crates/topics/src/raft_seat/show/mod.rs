@@ -1,8 +1,11 @@
-//! What the sale shows of itself: its invariant, roles, and the state of a node.
+//! What the sale shows of itself: roles, and the state of a node.
+
+mod free_play;
+mod scene;
 
 use super::claim::{Answer, Buyer};
-use super::promises::{self, Owners};
-use super::{Disk, Memory, SeatSale, facts, free_play, params, scene};
+use super::spec::{self, Owners, facts};
+use super::{Disk, Memory, SeatSale, params};
 use crate::common::roles;
 use crate::leader_election::raft::{Raft, Timer};
 use engine::sim::free_play::FreePlay;
@@ -14,14 +17,10 @@ use engine::sim::{
 
 impl Observe for SeatSale {
     const TUNING: Tuning = params::TUNING;
-    const INVARIANTS: &'static [Invariant<Self>] = &[Invariant {
-        name: "one-owner",
-        sentence: "At most one buyer is ever told that the seat is theirs.",
-        check: |_, owners| owners.check(),
-    }];
+    const INVARIANTS: &'static [Invariant<Self>] = spec::INVARIANTS;
     const FACTS: &'static [Fact<Self>] = facts::ALL;
-    const ASSUMPTIONS: &'static [Assumption] = promises::ASSUMPTIONS;
-    const LIVENESS: &'static [Liveness] = promises::LIVENESS;
+    const ASSUMPTIONS: &'static [Assumption] = spec::ASSUMPTIONS;
+    const LIVENESS: &'static [Liveness] = spec::LIVENESS;
     const FREE_PLAY: Option<FreePlay<Self>> =
         Some(FreePlay::new(free_play::consequence, free_play::next_work));
 
