@@ -9,21 +9,21 @@
 //!
 //! Node 0 is the store, all others are gateways. What clients send arrives at a gateway without a message.
 
-mod free_play;
-mod gateway;
 mod message;
 mod params;
-mod scene;
+mod rules {
+    pub mod gateway;
+    pub mod store;
+}
 mod show;
-mod store;
-mod tally;
+mod spec;
 
 use engine::sim::{CommandId, Context, Env, Node, NodeId, Outcome, ParamSpec, Protocol, Timers};
-use gateway::Gateway;
 use message::Message;
 use params::Arrive;
-use store::Store;
-use tally::Tally;
+use rules::gateway::{self, Gateway};
+use rules::store::{self, Store};
+use spec::tally::Tally;
 
 type Cx<'a> = Context<'a, Shared>;
 

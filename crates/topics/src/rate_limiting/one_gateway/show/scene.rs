@@ -1,14 +1,13 @@
 //! What the first client may still send, above its requests in a sliding window. Too many requests
 //! to draw are counted.
 
-use super::params;
-use super::record::{Record, gateway};
-use super::show::{left, state_of};
-use super::slices::Counts;
-use super::{GATEWAY, OneGateway};
+use super::{left, state_of};
 use crate::common::scene::{asking, clock_at};
 use crate::common::text::{percent_of, seconds, several};
 use crate::rate_limiting::limits::{Limit, Limiter};
+use crate::rate_limiting::one_gateway::spec::record::{Record, gateway};
+use crate::rate_limiting::one_gateway::spec::slices::Counts;
+use crate::rate_limiting::one_gateway::{GATEWAY, OneGateway, params};
 use engine::sim::scene::{
     Band, Board, Drawing, Fill, Knob, Lanes, Level, Piece, Pile, Pin, Scene, Seat, Seats, Slider,
     Staging,

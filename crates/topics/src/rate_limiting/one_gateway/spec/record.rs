@@ -2,8 +2,8 @@
 //! clock itself, and never goes back. A search knows that clock too: there it changes when it jumps.
 
 use super::slices::Slices;
-use super::{GATEWAY, Gateway, Message, OneGateway, Volatile, params};
 use crate::rate_limiting::limits::{Answer, Limit, Limiter, State};
+use crate::rate_limiting::one_gateway::{GATEWAY, Gateway, Message, OneGateway, Volatile, params};
 use engine::sim::{Broken, Choice, Cluster, NodeId, Transition};
 use std::collections::VecDeque;
 

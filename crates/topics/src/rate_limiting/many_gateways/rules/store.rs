@@ -1,10 +1,12 @@
 //! The store: a counter that expires, GCRA, and the sum of what gateways report. Everything is in its
 //! memory, as in most caches.
 
-use super::message::Message;
-use super::params::{self, COMPARE, Counting, EXPIRE_TOGETHER, STORE_CLOCK};
-use super::{Cx, Timer, first_number};
 use crate::rate_limiting::limits::{Answer, Limit, Limiter, State};
+use crate::rate_limiting::many_gateways::message::Message;
+use crate::rate_limiting::many_gateways::params::{
+    self, COMPARE, Counting, EXPIRE_TOGETHER, STORE_CLOCK,
+};
+use crate::rate_limiting::many_gateways::{Cx, Timer, first_number};
 use engine::sim::NodeId;
 
 /// The store's memory.

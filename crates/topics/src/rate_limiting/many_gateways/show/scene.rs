@@ -1,12 +1,13 @@
 //! What the gateways go by, above what arrives and what passes against the limit.
 
-use super::message::Message;
-use super::params::{Counting, counting, limit};
-use super::show::{lacks_expiry, long_refusal_us, reported, store, undecided};
-use super::tally::Tally;
-use super::{STORE, Shared, Volatile};
+use super::reported;
 use crate::common::scene::{asking, crashing, hue, latest};
 use crate::common::text::{seconds, several};
+use crate::rate_limiting::many_gateways::message::Message;
+use crate::rate_limiting::many_gateways::params::{Counting, counting, limit};
+use crate::rate_limiting::many_gateways::spec::tally::Tally;
+use crate::rate_limiting::many_gateways::spec::{lacks_expiry, long_refusal_us, store, undecided};
+use crate::rate_limiting::many_gateways::{STORE, Shared, Volatile};
 use engine::sim::scene::{Drawing, Knob, Level, Piece, Pile, Scene, Seat, Slots};
 use engine::sim::{Cluster, NodeId, Tone};
 

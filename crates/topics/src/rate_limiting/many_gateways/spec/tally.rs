@@ -1,12 +1,12 @@
 //! What an observer counts over all gateways. Its times are those of the run, which stands still in a
 //! search.
 
-use super::gateway::Counts;
-use super::message::Message;
-use super::params::{self, Counting};
-use super::{STORE, Shared, Volatile};
 use crate::common::samples::Samples;
 use crate::rate_limiting::limits::Limit;
+use crate::rate_limiting::many_gateways::message::Message;
+use crate::rate_limiting::many_gateways::params::{self, Counting};
+use crate::rate_limiting::many_gateways::rules::gateway::Counts;
+use crate::rate_limiting::many_gateways::{STORE, Shared, Volatile};
 use engine::sim::{Broken, Choice, Cluster, NodeId, Params, Transition};
 use std::collections::VecDeque;
 
@@ -163,7 +163,7 @@ impl Tally {
 
     /// Whether too many requests have passed in the last window's time. That time straddles two of a
     /// counter's windows, so under steady traffic a counter that works lets a few more through.
-    pub(super) fn is_flooded(&self, params: &Params) -> bool {
+    pub fn is_flooded(&self, params: &Params) -> bool {
         let limit = params::limit(params).requests as usize;
         let slack = if params::counting(params) == Counting::OneStep { limit / 2 } else { 0 };
         self.passed.len() > limit + slack

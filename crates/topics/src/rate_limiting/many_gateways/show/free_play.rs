@@ -1,12 +1,13 @@
 //! What a fault does to a shared limit: who decides without the store, and what goes uncounted.
 
-use super::params::{self, Counting, RATE_PER_S};
-use super::show::{lacks_expiry, long_refusal_us, undecided};
-use super::tally::Tally;
-use super::{Message, STORE, Shared, Volatile};
 use crate::common::absence::{lost_anyway, named, out_of_reach};
 use crate::common::reach::running;
 use crate::common::text::{seconds, several};
+use crate::rate_limiting::many_gateways::message::Message;
+use crate::rate_limiting::many_gateways::params::{self, Counting, RATE_PER_S};
+use crate::rate_limiting::many_gateways::spec::tally::Tally;
+use crate::rate_limiting::many_gateways::spec::{lacks_expiry, long_refusal_us, undecided};
+use crate::rate_limiting::many_gateways::{STORE, Shared, Volatile};
 use engine::sim::free_play::{Aftermath, Ask, Fault, Work};
 use engine::sim::{Cluster, NodeId};
 

@@ -1,8 +1,10 @@
 //! A gateway: it asks the store about each request, or counts for itself.
 
-use super::message::Message;
-use super::params::{self, Counting, EXPIRE_TOGETHER, PATIENCE, REPORT};
-use super::{Cx, STORE, Timer, first_number};
+use crate::rate_limiting::many_gateways::message::Message;
+use crate::rate_limiting::many_gateways::params::{
+    self, Counting, EXPIRE_TOGETHER, PATIENCE, REPORT,
+};
+use crate::rate_limiting::many_gateways::{Cx, STORE, Timer, first_number};
 use crate::rate_limiting::sharing::equal_share;
 
 /// How often a gateway tries to write a count back.

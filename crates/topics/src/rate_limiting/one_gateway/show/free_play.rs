@@ -1,11 +1,11 @@
 //! What a fault does to a client's quota: what is counted, what is not, and what the gateway forgets.
 
-use super::params::{self, RATE_PER_MIN, Retry};
-use super::record::{Account, Record, gateway};
-use super::{GATEWAY, Message, OneGateway, show};
 use crate::common::absence::{lost_anyway, out_of_reach};
 use crate::common::reach::running;
 use crate::common::text::seconds;
+use crate::rate_limiting::one_gateway::params::{self, RATE_PER_MIN, Retry};
+use crate::rate_limiting::one_gateway::spec::record::{Account, Record, gateway};
+use crate::rate_limiting::one_gateway::{GATEWAY, Message, OneGateway};
 use engine::sim::free_play::{Aftermath, Ask, Fault, Work};
 use engine::sim::{Cluster, NodeId};
 
@@ -50,7 +50,7 @@ pub fn next_work(cluster: &Cluster<'_, OneGateway>, _: &Record) -> Work {
 fn left(after: &After<'_>, client: NodeId) -> Option<u32> {
     let gateway = gateway(after)?;
     let now_us = after.world().clock_us(GATEWAY).max(gateway.now_us);
-    Some(show::left(after, gateway, client, now_us))
+    Some(super::left(after, gateway, client, now_us))
 }
 
 fn account(record: &Record, client: NodeId) -> Option<&Account> {

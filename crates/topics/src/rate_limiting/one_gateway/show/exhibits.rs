@@ -1,10 +1,9 @@
 //! The charts of one gateway, and what seven limiters make of the same requests.
 
-use super::params;
-use super::record::{Account, Record, gateway};
-use super::{GATEWAY, OneGateway};
 use crate::common::text::seconds;
 use crate::rate_limiting::limits::{Answer, Limit, Limiter, State, busiest_window};
+use crate::rate_limiting::one_gateway::spec::record::{Account, Record, gateway};
+use crate::rate_limiting::one_gateway::{GATEWAY, OneGateway, params};
 use engine::sim::{
     Cell, Cells, Cluster, Curve, Drawn, Exhibit, Guide, GuideKind, Ledger, LedgerRow, NodeId,
     Packed, Point, Scale, Series, Tone,
