@@ -5,12 +5,14 @@ mod commands;
 mod leaderless;
 mod merkle;
 mod multi_leader;
-mod pace;
 mod single_leader;
+mod spec;
 pub mod theory;
 
-use super::{Clients, Entry, Object, Topic, Workload};
+use crate::{Clients, Entry, Object, Topic, Workload};
 use engine::sim::{Conditions, Erased, ExhibitKind, Latency};
+use multi_leader::export::CLIENTS;
+use single_leader::export;
 
 const ACROSS_TOWN: Conditions = Conditions::faultless(Latency::Uniform(20_000, 40_000));
 
@@ -31,7 +33,7 @@ pub const TOPIC: Topic = Topic {
             source: "Liskov & Cowling, Viewstamped Replication Revisited, 2012; semisynchronous replication as in MySQL",
             summary: "One node takes all writes and ships its log to the others, who replace it when it fails.",
             algorithm: &SINGLE_LEADER,
-            workload: Some(Workload::Clients(&single_leader::export::CLIENTS)),
+            workload: Some(Workload::Clients(&export::CLIENTS)),
             nodes: (2, 3, single_leader::NODES_MAX),
             network: ACROSS_TOWN,
         },
@@ -41,7 +43,7 @@ pub const TOPIC: Topic = Topic {
             source: "DeCandia et al., Dynamo, 2007, section 4.4; Parker et al., Detection of Mutual Inconsistency, 1983",
             summary: "Every node takes writes by itself and tells the others afterward. Conflicts are found, and merged.",
             algorithm: &MULTI_LEADER,
-            workload: Some(Workload::Clients(&multi_leader::export::CLIENTS)),
+            workload: Some(Workload::Clients(&CLIENTS)),
             nodes: (2, 3, 5),
             network: ACROSS_TOWN,
         },

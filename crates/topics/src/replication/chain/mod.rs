@@ -13,20 +13,15 @@
 //! fails stops and that the master is certain of it. Here it may be wrong, which a lease makes up for
 //! (Gray & Cheriton, "Leases", 1989). A server that has crashed does not come back into the chain.
 
-mod free_play;
-mod ghost;
-mod master;
 mod params;
-mod promises;
 mod rules;
-mod scene;
 mod show;
+mod spec;
 
 use crate::common::letter::Letter;
 use engine::sim::{CommandId, Context, Env, Messages, Node, NodeId, ParamSpec, Protocol, Timers};
-use ghost::Ghost;
 use params::Command;
-use show::{order, text};
+use spec::ghost::Ghost;
 
 type Cx<'a> = Context<'a, Chain>;
 type This<'a> = Node<'a, Chain>;
@@ -165,7 +160,7 @@ impl Protocol for Chain {
     }
     fn on_start(stable: &mut Stable, cx: &mut Cx<'_>) -> Volatile {
         if cx.me() == master(cx.nodes()) {
-            master::start(&stable.servers, cx);
+            rules::master::start(&stable.servers, cx);
             return Volatile::default();
         }
         // A wiped server stays out of the chain, like any other that has crashed.
@@ -180,7 +175,7 @@ impl Protocol for Chain {
     }
     fn on_restart(stable: &mut Stable, cx: &mut Cx<'_>) -> Volatile {
         if cx.me() == master(cx.nodes()) {
-            master::start(&stable.servers, cx);
+            rules::master::start(&stable.servers, cx);
         }
         Volatile::default()
     }
@@ -198,7 +193,7 @@ impl Protocol for Chain {
                 rules::handle_complete(node, *read, *position, cx);
             }
             Message::Alive(sent_us) => {
-                master::handle_alive(&node.stable.servers, from, *sent_us, cx)
+                rules::master::handle_alive(&node.stable.servers, from, *sent_us, cx)
             }
             Message::Configure(servers, asked_us) => {
                 rules::handle_configure(node, servers, *asked_us, cx)
@@ -209,7 +204,7 @@ impl Protocol for Chain {
         match timer {
             Timer::Alive => rules::say_alive(node, cx),
             Timer::Lease => node.volatile.has_lease = false,
-            Timer::Silence(server) => master::take_out(&mut node.stable.servers, server, cx),
+            Timer::Silence(server) => rules::master::take_out(&mut node.stable.servers, server, cx),
         }
     }
     fn on_command(node: &mut This<'_>, id: CommandId, command: &Command, cx: &mut Cx<'_>) {
@@ -250,4 +245,18 @@ impl Volatile {
     pub fn is_tail(&self, me: NodeId) -> bool {
         self.servers.as_ref().is_some_and(|servers| servers.order.last() == Some(&me))
     }
+}
+
+/// "ABC".
+fn text(history: &[Update]) -> String {
+    if history.is_empty() {
+        return "nothing".to_owned();
+    }
+    history.iter().map(|update| update.value.to_string()).collect()
+}
+
+/// "0 → 1 → 2".
+fn order(servers: &[NodeId]) -> String {
+    let names: Vec<String> = servers.iter().map(ToString::to_string).collect();
+    names.join(" → ")
 }

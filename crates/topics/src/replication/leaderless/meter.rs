@@ -4,7 +4,8 @@
 //! response.
 
 use super::params::{MEASURE, Quorums};
-use super::{Cx, Record, Stamp, This, Timer, coordinator};
+use super::rules::coordinator;
+use super::{Cx, Record, Stamp, This, Timer};
 use crate::common::letter::Letter;
 
 /// A read begins a multiple of this many milliseconds after the acknowledgment.

@@ -14,25 +14,25 @@
 //! Dynamo itself keeps both. With a single value the tree of hashes by which Dynamo compares copies is a
 //! single leaf: `merkle` has the tree.
 
-mod coordinator;
 pub(super) mod export;
-mod free_play;
-mod ghost;
 mod meter;
 mod params;
-mod promises;
-mod repair;
-mod scene;
+mod rules {
+    pub mod coordinator;
+    pub mod repair;
+}
 mod show;
+mod spec;
 
 use crate::common::letter::Letter;
 use engine::sim::sorted::SortedMap;
 use engine::sim::{
     CommandId, Context, Env, Messages, Node, NodeId, ParamSpec, Params, Protocol, Timers,
 };
-use ghost::{Ghost, value};
 use meter::Meter;
 use params::{Command, Quorums};
+use rules::{coordinator, repair};
+use spec::ghost::{Ghost, value};
 
 type Cx<'a> = Context<'a, Leaderless>;
 type This<'a> = Node<'a, Leaderless>;

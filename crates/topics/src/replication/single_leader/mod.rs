@@ -14,22 +14,24 @@
 //! (Liskov & Cowling, "Viewstamped Replication Revisited", 2012, §4.2), with quorums of these sizes.
 
 pub(super) mod export;
-mod failover;
-mod free_play;
-mod ghost;
 mod params;
-mod promises;
-mod scene;
-mod shipping;
+mod rules {
+    pub mod failover;
+    pub mod shipping;
+}
 mod show;
+mod spec;
 
 use crate::common::letter::Letter;
 use crate::common::samples::Samples;
+use crate::common::text::several;
 use engine::sim::{
-    CommandId, Context, Env, Node, NodeId, Outcome, ParamSpec, Params, Protocol, Timers,
+    CommandId, Context, Env, MessageKind, Messages, Node, NodeId, Outcome, ParamSpec, Params,
+    Protocol, Timers, Tone,
 };
-use ghost::Ghost;
 use params::Command;
+use rules::{failover, shipping};
+use spec::ghost::Ghost;
 
 type Cx<'a> = Context<'a, SingleLeader>;
 type This<'a> = Node<'a, SingleLeader>;
@@ -126,6 +128,87 @@ pub enum Message {
     History(Epoch, History),
     /// "There is a later leader, in this epoch."
     Refused(Epoch),
+}
+
+const APPEND: MessageKind = MessageKind::request(
+    "Append",
+    "A",
+    Tone::Leader,
+    "The leader's log, from the first write that the follower may lack.",
+);
+const HEARTBEAT: MessageKind = MessageKind::request(
+    "Heartbeat",
+    "hb",
+    Tone::Leader,
+    "The leader is alive, and has nothing new.",
+);
+const ACK: MessageKind =
+    MessageKind::reply("Ack", "ok", Tone::Leader, "The follower has the log up to here.");
+const MISSING: MessageKind = MessageKind::reply(
+    "Missing",
+    "?",
+    Tone::Pending,
+    "The follower lacks what comes before, and needs that first.",
+);
+const TAKE_OVER: MessageKind = MessageKind::request(
+    "TakeOver",
+    "T",
+    Tone::Candidate,
+    "The node takes over in a new epoch, and asks the others for their logs.",
+);
+const HISTORY: MessageKind =
+    MessageKind::reply("History", "H", Tone::Candidate, "The log of a node, for the new leader.");
+const REFUSED: MessageKind =
+    MessageKind::reply("Refused", "NO", Tone::Bad, "There is a newer leader.");
+
+impl Messages for Message {
+    const KINDS: &'static [MessageKind] =
+        &[APPEND, HEARTBEAT, ACK, MISSING, TAKE_OVER, HISTORY, REFUSED];
+
+    fn kind(&self) -> &'static MessageKind {
+        match self {
+            Message::Append { entries, .. } if entries.is_empty() => &HEARTBEAT,
+            Message::Append { .. } => &APPEND,
+            Message::Ack(..) => &ACK,
+            Message::Missing(..) => &MISSING,
+            Message::TakeOver(_) => &TAKE_OVER,
+            Message::History(..) => &HISTORY,
+            Message::Refused(_) => &REFUSED,
+        }
+    }
+    fn describe(&self) -> String {
+        match self {
+            Message::Append { epoch, after, entries } if entries.is_empty() => {
+                format!("Heartbeat of epoch {epoch}; you have the log up to position {after}")
+            }
+            Message::Append { epoch, after, entries } => {
+                format!("Append after position {after}: {}; epoch {epoch}", text(entries))
+            }
+            Message::Ack(_, position) => format!("I have the log up to position {position}"),
+            Message::Missing(_, position) => {
+                format!("I have the log only up to position {position}")
+            }
+            Message::TakeOver(epoch) => format!("I take over in epoch {epoch}: what do you have?"),
+            Message::History(_, History { followed, log }) => {
+                format!("I have {}, and followed epoch {followed} last", text(log))
+            }
+            Message::Refused(epoch) => format!("Epoch {epoch} has begun"),
+        }
+    }
+    fn label(&self) -> String {
+        match self {
+            Self::Append { entries, .. } if entries.is_empty() => "Heartbeat".to_owned(),
+            Self::Append { entries, .. } if entries.len() <= LETTERS_MAX => {
+                format!("Copy {}", text(entries))
+            }
+            Self::Append { entries, .. } => format!("Copy {} writes", entries.len()),
+            Self::Ack(_, position) => format!("I have {}", several(*position as usize, "write")),
+            Self::Missing(..) => "I missed some".to_owned(),
+            Self::TakeOver(_) => "I take over".to_owned(),
+            Self::History(..) => "My log".to_owned(),
+            Self::Refused(_) => self.kind().name.to_owned(),
+        }
+    }
 }
 
 /// What nodes wait for.
@@ -266,4 +349,15 @@ impl Volatile {
             _ => None,
         }
     }
+}
+
+/// The most writes that a note or a caption spells out.
+const LETTERS_MAX: usize = 6;
+
+/// The letters of a log: "ABC".
+fn text(log: &[Entry]) -> String {
+    if log.is_empty() {
+        return "nothing".to_owned();
+    }
+    log.iter().map(|entry| entry.value.to_string()).collect()
 }

@@ -1,6 +1,6 @@
 //! What the reader may set, and what a client may ask.
 
-use super::ghost::{KEPT, MATCH};
+use super::spec::ghost::{KEPT, MATCH};
 use crate::common::fit::refuse_if;
 use crate::replication::commands::commands;
 use engine::sim::tuning::{Changed, SIZE, Settings};

@@ -1,0 +1,50 @@
+//! Each server's log, and its place in the chain as the master has it.
+
+use crate::common::scene::hue;
+use crate::replication::chain::spec::ghost::{Ghost, servers};
+use crate::replication::chain::{Chain, master};
+use engine::sim::scene::{Fill, Log, Piece, Scene, Seat};
+use engine::sim::{Cluster, NodeId};
+
+/// How many updates before the end of a log are described. No stage has room for more.
+const UPDATES_MAX: usize = 16;
+
+pub fn scene(cluster: &Cluster<'_, Chain>, ghost: &Ghost) -> Scene {
+    let mut scene = Scene::default();
+    let order = servers(cluster).map_or(&[][..], |servers| &servers.order);
+    for node in (0..master(cluster.nodes()).0).map(NodeId) {
+        let Some(disk) = cluster.disk(node) else { continue };
+        let before = order.windows(2).find(|pair| pair[1] == node).map(|pair| pair[0]);
+        let upstream = before.and_then(|before| cluster.disk(before)).unwrap_or(disk);
+
+        let skipped = disk.history.len().saturating_sub(UPDATES_MAX);
+        let pieces = disk.history.iter().enumerate().skip(skipped).map(|(at, update)| {
+            Piece::new(at as u64, update.value, hue(update.value.place()))
+                .filled_if(at < disk.complete as usize, Fill::Outline)
+                .filled_if(upstream.history.get(at) == Some(update), Fill::Harm)
+        });
+        let log = Log::default().skipped(skipped).pieces(Vec::from_iter(pieces));
+        scene.put(Seat::Node(node), log.note(place(node, order)));
+
+        let last_read = cluster.memory(node).and_then(|memory| memory.answered);
+        if let Some(before) = before.filter(|_| !upstream.history.starts_with(&disk.history)) {
+            scene.harms.push((node, format!("differs from server {before}")));
+        } else if ghost
+            .stale
+            .is_some_and(|stale| last_read.is_some_and(|(read, _)| read == stale.read))
+        {
+            scene.harms.push((node, "answered with old data".to_owned()));
+        }
+    }
+    scene
+}
+
+fn place(node: NodeId, order: &[NodeId]) -> &'static str {
+    match order {
+        [only] if *only == node => "head and tail",
+        [head, ..] if *head == node => "head: takes writes",
+        [.., tail] if *tail == node => "tail: confirms them",
+        _ if order.contains(&node) => "",
+        _ => "taken out",
+    }
+}
