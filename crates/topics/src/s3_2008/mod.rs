@@ -14,13 +14,12 @@
 //! Node 0 is the operator, the others are servers.
 
 mod params;
-mod promises;
 mod report;
 mod rules;
-mod scene;
 mod show;
+mod spec;
 
-use super::{Entry, Topic};
+use crate::{Entry, Topic};
 use engine::sim::{
     CommandId, Conditions, Context, Env, Erased, ExhibitKind, Latency, Messages, Node, NodeId,
     ParamSpec, Protocol, Timers,
@@ -140,7 +139,7 @@ impl Protocol for StateGossip {
     type Message = Message;
     type Timer = Timer;
     type Command = Command;
-    type Ghost = promises::Service;
+    type Ghost = spec::Service;
 
     const PARAMS: &'static [ParamSpec] = params::PARAMS;
 

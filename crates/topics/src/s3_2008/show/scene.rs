@@ -1,12 +1,11 @@
 //! Each server's report. The board shows what gossip takes, and what is left for requests.
 
-use super::params::GOSSIP;
-use super::promises::{Service, gossip_share, running};
-use super::report::Report;
-use super::show::infected;
-use super::{OPERATOR, StateGossip};
 use crate::common::scene::{asking, row, single};
 use crate::common::text::percent;
+use crate::s3_2008::params::GOSSIP;
+use crate::s3_2008::report::Report;
+use crate::s3_2008::spec::{Service, gossip_share, infected, running};
+use crate::s3_2008::{OPERATOR, StateGossip};
 use engine::sim::scene::{Board, Fill, Knob, Level, Piece, Scene, Seat, Seats, Staging};
 use engine::sim::{Choice, Cluster, NodeId, Tone};
 

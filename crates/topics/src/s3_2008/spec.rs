@@ -1,82 +1,109 @@
-//! Facts, roles, node views, and the table of requests.
+//! What the gossip of state promises: invariants, liveness, assumptions, and facts.
 
-use super::params::{ARRIVAL, Command, DAMAGE_BELIEVED, GOSSIP, USUAL_MS};
-use super::promises::{self, Service, agree, gossip_share, running};
-use super::report::{Parcel, Report};
-use super::{Memory, StateGossip, Totals, Turn, scene, servers};
-use crate::common::text::percent;
-use engine::sim::scene::{Scene, Staging};
-use engine::sim::{
-    Actor, Assumption, Bindings, Cast, Cell, Choice, Cluster, Commands, Exhibit, Fact, Figure,
-    Invariant, Layout, Ledger, LedgerRow, Liveness, NodeId, NodeView, Observation, Observe, Params,
-    Role, Tone, Trace, Transition, Tuning,
+use super::params::{
+    ARRIVAL, Command, DAMAGE_BELIEVED, GOSSIP, REQUESTS_GET_TURNS, TURN, USUAL_MS,
 };
+use super::report::{Parcel, Report};
+use super::{Memory, StateGossip, TURNS_KEPT, Totals, Turn, servers};
+use crate::common::text::percent;
+use crate::common::timing::TIMERS_FIT;
+use engine::sim::sorted::SortedMap;
+use engine::sim::{
+    Assumption, Bindings, Broken, Choice, Cluster, Commands, Fact, Invariant, Liveness, NodeId,
+    Observation, Params, Status, Transition, World,
+};
+use std::iter::repeat_n;
+
+/// How many of the last requests the service is judged by.
+pub const REQUESTS_KEPT: usize = 10;
+const NEWS_SPREADS: &str = "news-spreads";
 
 type Seen<'a> = Observation<'a, StateGossip>;
 
-impl Observe for StateGossip {
-    const TUNING: Tuning = super::params::TUNING;
-    const INVARIANTS: &'static [Invariant<Self>] = promises::INVARIANTS;
-    const FACTS: &'static [Fact<Self>] = FACTS;
-    const ASSUMPTIONS: &'static [Assumption] = promises::ASSUMPTIONS;
-    const LIVENESS: &'static [Liveness] = promises::LIVENESS;
+/// The service as its customers see it.
+#[derive(Clone, PartialEq, Hash, Debug, Default)]
+pub struct Service {
+    /// Whether each of the last requests was served. The latest is last.
+    pub outcomes: Vec<bool>,
+    pub has_been_down: bool,
+    /// Each node's totals after its last step.
+    counted: SortedMap<NodeId, Totals>,
+}
 
-    fn layout(nodes: u16, _: &Params) -> Layout {
-        Layout::ring(nodes)
+impl Service {
+    pub fn take_in(&mut self, seen: &Transition<'_, StateGossip>) {
+        let Some(node) = seen.actor() else { return };
+        let Some(after) = seen.disk(node) else { return };
+        let before = self.counted.insert(node, after.clone()).unwrap_or_default();
+        self.outcomes.extend(repeat_n(false, after.failed.saturating_sub(before.failed) as usize));
+        self.outcomes.extend(repeat_n(true, after.served.saturating_sub(before.served) as usize));
+        self.outcomes.drain(..self.outcomes.len().saturating_sub(REQUESTS_KEPT));
+        self.has_been_down |= self.is_down();
     }
-    fn cast(_: u16, _: &Params) -> Cast {
-        const CAST: &[Actor] =
-            &[Actor::the("operator", Figure::Person), Actor::numbered("server", Figure::Server)];
-        Cast::new(CAST)
+    pub fn failures(&self) -> usize {
+        self.outcomes.iter().filter(|is_served| !**is_served).count()
     }
-    fn observe(service: &mut Service, seen: &Transition<'_, Self>) {
-        service.take_in(seen);
-    }
-    fn role(_: &Totals, memory: &Memory) -> Role {
-        if memory.is_operator {
-            Role::member("on call", "O", Tone::Neutral)
-        } else if memory.turns.ends_with(&[Turn::Gossip; 2]) {
-            Role::member("gossiping", "G", Tone::Candidate)
-        } else {
-            Role::member("serving", "S", Tone::Good)
-        }
-    }
-    fn trouble(cluster: &Cluster<'_, Self>, node: NodeId) -> Option<&'static str> {
-        infected(cluster).any(|server| server == node).then_some("infected")
-    }
-    fn view(cluster: &Cluster<'_, Self>, node: NodeId) -> NodeView {
-        let Some(memory) = cluster.memory(node).filter(|memory| !memory.is_operator) else {
-            return NodeView::default();
-        };
-        let date = memory.report.map(|report| format!("dated {report}"));
-        let date = date.unwrap_or_else(|| "no report".to_owned());
-        NodeView::new(&date)
-            .memory("report", date, "The report with the latest date that it has seen.")
-            .memory("waiting", memory.deadlines_us.len(), "Requests that wait for a turn.")
-    }
-    fn staging(_: u16, _: &Params) -> Staging {
-        scene::staging()
-    }
-    fn scene(cluster: &Cluster<'_, Self>, service: &Service, _: &Trace, now_us: u64) -> Scene {
-        scene::scene(cluster, service, now_us)
-    }
-    fn exhibits(cluster: &Cluster<'_, Self>, _: &Service, _: &Trace) -> Vec<Exhibit> {
-        let row = |label: &str, count: fn(&Totals) -> u32| {
-            let totals = servers(cluster.nodes()).filter_map(|server| cluster.disk(server));
-            LedgerRow::new(label).cell(Cell::new(totals.map(count).sum::<u32>()))
-        };
-        let rows = [
-            row("served", |totals| totals.served),
-            row("failed", |totals| totals.failed),
-            LedgerRow::new("time on gossip")
-                .note("in the last turns")
-                .cell(Cell::new(percent(gossip_share(cluster)))),
-        ];
-        vec![Ledger::new("Requests so far", "At all servers together.").rows(rows).into()]
+    pub fn is_down(&self) -> bool {
+        2 * self.failures() > REQUESTS_KEPT
     }
 }
 
-const FACTS: &[Fact<StateGossip>] = &[
+/// The servers that are up.
+pub fn running<'a>(
+    cluster: &Cluster<'a, StateGossip>,
+) -> impl Iterator<Item = (NodeId, &'a Memory)> {
+    cluster.up().filter(|(.., memory)| !memory.is_operator).map(|(node, _, memory)| (node, memory))
+}
+
+/// Whether all servers that are up hold the same report.
+fn agree(cluster: &Cluster<'_, StateGossip>) -> bool {
+    let mut reports = running(cluster).map(|(_, memory)| memory.report);
+    reports.next().is_none_or(|first| reports.all(|report| report == first))
+}
+
+/// The share of the servers' last two turns that went to gossip alone, from 0 to 1.
+pub fn gossip_share(cluster: &Cluster<'_, StateGossip>) -> f64 {
+    let turns = || running(cluster).flat_map(|(_, memory)| memory.turns.iter().rev().take(2));
+    let gossip = turns().filter(|turn| **turn == Turn::Gossip).count();
+    gossip as f64 / turns().count().max(1) as f64
+}
+
+pub const INVARIANTS: &[Invariant<StateGossip>] = &[Invariant {
+    name: REQUESTS_GET_TURNS,
+    sentence: "No server spends 8 turns in a row on gossip alone.",
+    check: |cluster, _| {
+        if running(cluster).any(|(_, memory)| memory.only_gossips()) {
+            // The first server to get there is no more at fault than the others, so none is marked.
+            let says = format!("A server spent {TURNS_KEPT} turns in a row on gossip.");
+            return Err(Broken { nodes: Vec::new(), says });
+        }
+        Ok(())
+    },
+}];
+
+pub const ASSUMPTIONS: &[Assumption] = &[TIMERS_FIT.only(&[NEWS_SPREADS])];
+
+pub const LIVENESS: &[Liveness] = &[Liveness::new(
+    NEWS_SPREADS,
+    "All servers that are up come to hold the same report.",
+    within_us,
+    |world| agree(&world.cluster()),
+)
+.moves_with(&["everyone-knows"])
+.stuck_when(|world| (!world.params().on(GOSSIP)).then_some("gossip is stopped"))
+.behind_when(why_idle)];
+
+/// Each request takes a server's report to the next partner. This allows for going round twice.
+fn within_us(params: &Params, nodes: u16) -> u64 {
+    2 * u64::from(nodes) * (params.us(ARRIVAL) + params.us(TURN))
+}
+
+fn why_idle(world: &World) -> Option<&'static str> {
+    let working = servers(world.nodes()).filter(|server| world.status(*server) == Status::Up);
+    (working.count() < 2).then_some("no two servers are running")
+}
+
+pub const FACTS: &[Fact<StateGossip>] = &[
     Fact::detail("report-written", "Node {node} writes a new report.", |seen| {
         new_report(seen).and(author(seen)).map(Bindings::node)
     }),
