@@ -1,8 +1,8 @@
 //! How a run is exported as a history.
 
-use super::audit::is_pending;
-use super::customers::CART;
 use super::message::{self, Answer, Event};
+use super::rules::customers::CART;
+use super::spec::is_pending;
 use super::{CUSTOMERS, Shop, WAREHOUSE};
 use crate::run_history::{Change, Clients, Object, Recorder};
 use engine::sim::{NodeId, World};

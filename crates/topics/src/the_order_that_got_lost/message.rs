@@ -1,7 +1,8 @@
 //! What the nodes of the shop send each other.
 
-use super::replica::Record;
-use super::{Account, CRAWLER, checkout, coupons};
+use super::rules::replica::Record;
+use super::rules::{checkout, coupons};
+use super::{Account, CRAWLER};
 use crate::clock_synchronization::timestamps::hybrid::Hybrid;
 use engine::sim::{MessageKind, Messages, Tone, capital};
 

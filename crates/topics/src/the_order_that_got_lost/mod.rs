@@ -8,31 +8,33 @@
 //! ```
 //!
 //! No node knows which incident is running. An incident is a workload and a lasting fault, and
-//! `audit` finds the damage by comparing what customers were told with what the shop stored.
+//! The audit in `spec` finds the damage by comparing what customers were told with what the shop stored.
 
-mod audit;
-mod checkout;
-mod coupons;
-mod customers;
 mod export;
-mod gateway;
 mod message;
 mod params;
-mod participant;
 mod prices;
-mod replica;
-mod scene;
-mod service;
+mod rules {
+    pub mod checkout;
+    pub mod coupons;
+    pub mod customers;
+    pub mod gateway;
+    pub mod participant;
+    pub mod replica;
+    pub mod service;
+    pub mod warehouse;
+}
 mod show;
-mod warehouse;
+mod spec;
 
-use super::{Entry, Topic, Workload};
+use crate::{Entry, Topic, Workload};
 use engine::sim::sorted::SortedMap;
 use engine::sim::{
     CommandId, Conditions, Context, Env, Erased, ExhibitKind, Latency, Node, NodeId, Outcome,
     ParamSpec, Protocol, TimerInfo, Timers,
 };
 use message::{Action, Message};
+use rules::{checkout, coupons, customers, gateway, replica, service, warehouse};
 
 static SHOP: Erased<Shop> = Erased::new();
 

@@ -1,10 +1,7 @@
 //! What each safeguard costs: in words, and as customers felt it in this run.
 
-use super::CUSTOMERS;
-use super::audit::Nodes;
-use super::params::{self, PARAMS};
-use crate::common::text::whole_ms;
-use engine::sim::{Cell, Ledger, LedgerRow, Switch, capital};
+use super::params;
+use engine::sim::Switch;
 
 /// Each clause completes "The price: …".
 const PRICES: [(Switch, &str); 13] = [
@@ -26,10 +23,10 @@ const PRICES: [(Switch, &str); 13] = [
 /// The answers that customers got under one choice of safeguards.
 #[derive(Clone, Copy, PartialEq, Hash, Debug, Default)]
 pub struct Waits {
-    answers: u32,
+    pub answers: u32,
     /// Errors and timeouts among them.
-    failures: u32,
-    waited_us: i64,
+    pub failures: u32,
+    pub waited_us: i64,
 }
 
 impl Waits {
@@ -40,32 +37,11 @@ impl Waits {
     }
 }
 
-fn chosen(safeguards: u32) -> impl Iterator<Item = (Switch, &'static str)> {
+pub fn chosen(safeguards: u32) -> impl Iterator<Item = (Switch, &'static str)> {
     PRICES.into_iter().filter(move |(switch, _)| safeguards & 1 << switch.index() != 0)
 }
 
 /// The prices of the safeguards with these bits.
 pub fn of(safeguards: u32) -> String {
     chosen(safeguards).map(|(_, price)| price).collect::<Vec<_>>().join("; ")
-}
-
-/// A row for each choice of safeguards that customers have met.
-pub fn table(nodes: &Nodes<'_>) -> Ledger {
-    let row = |(safeguards, waits): (&u32, &Waits)| {
-        let label = |(switch, _): (Switch, _)| PARAMS[usize::from(switch.index())].label;
-        let row = match chosen(*safeguards).map(label).collect::<Vec<_>>().as_slice() {
-            [] => LedgerRow::new("No safeguard"),
-            few @ ([_] | [_, _]) => LedgerRow::new(few.join(" + ")).note(capital(&of(*safeguards))),
-            many => LedgerRow::new(format!("{} safeguards", many.len())),
-        };
-        row.cell(Cell::new(whole_ms(waits.waited_us / i64::from(waits.answers.max(1)))))
-            .cell(Cell::new(format!("{} of {}", waits.failures, waits.answers)))
-    };
-    let waits = nodes.disk(CUSTOMERS).into_iter().flat_map(|disk| disk.customers.waits.iter());
-    Ledger::new(
-        "Prices",
-        "For each choice of safeguards so far: the mean wait for an answer, and how many requests ended in an error or a timeout.",
-    )
-    .columns(["wait", "failed"])
-    .rows(waits.map(row))
 }

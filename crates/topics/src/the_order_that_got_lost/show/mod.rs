@@ -1,16 +1,20 @@
 //! What the shop shows: its nodes, and the tables that hold the evidence.
 
-use super::audit::{self, Complaint, Nodes};
-use super::checkout::Step;
-use super::customers::Visit;
+mod scene;
+
 use super::message::{Action, Answer, Event, Message};
-use super::params::{CAUSAL_DELIVERY, READ_YOUR_WRITES};
-use super::replica::Record;
-use super::service::render_us;
-use super::warehouse::Parcel;
+use super::params::{CAUSAL_DELIVERY, PARAMS, READ_YOUR_WRITES};
+use super::prices::{Waits, chosen, of};
+use super::rules::checkout::Step;
+use super::rules::coupons;
+use super::rules::customers::Visit;
+use super::rules::replica::Record;
+use super::rules::service::render_us;
+use super::rules::warehouse::Parcel;
+use super::spec::{self, Complaint, Nodes};
 use super::{
     ACCOUNTS_KEPT, Account, CRAWLER, CUSTOMERS, GATEWAY, REPLICAS, SERVICES, Shop, Stable, Timer,
-    Volatile, WAREHOUSE, coupons, prices, zone,
+    Volatile, WAREHOUSE, zone,
 };
 use crate::common::scene::recent;
 use crate::common::text::whole_ms;
@@ -18,7 +22,7 @@ use engine::sim::scene::{Gauge, Scene, Staging};
 use engine::sim::{
     Actor, Assumption, Cast, Cell, Choice, EventMark, Exhibit, Fact, Figure, Invariant, Item,
     ItemKind, Items, Layout, Ledger, LedgerRow, Liveness, NodeId, NodeView, Observation, Observe,
-    Params, Role, Tone, Trace, Tuning, list,
+    Params, Role, Switch, Tone, Trace, Tuning, capital, list,
 };
 use std::ops::Range;
 
@@ -40,21 +44,21 @@ fn requests(accounts: Vec<Account>) -> Vec<Items> {
 
 impl Observe for Shop {
     const TUNING: Tuning = super::params::TUNING;
-    const INVARIANTS: &'static [Invariant<Self>] = audit::INVARIANTS;
-    const FACTS: &'static [Fact<Self>] = audit::FACTS;
-    const ASSUMPTIONS: &'static [Assumption] = audit::ASSUMPTIONS;
-    const LIVENESS: &'static [Liveness] = audit::LIVENESS;
+    const INVARIANTS: &'static [Invariant<Self>] = spec::INVARIANTS;
+    const FACTS: &'static [Fact<Self>] = spec::FACTS;
+    const ASSUMPTIONS: &'static [Assumption] = spec::ASSUMPTIONS;
+    const LIVENESS: &'static [Liveness] = spec::LIVENESS;
     const ITEMS: &'static [ItemKind] = &[REQUEST];
     const MARKS: &'static str = "A mark shows what a replica writes, which event reaches the queue, or what a safeguard does.";
 
     fn gauges(nodes: &Nodes<'_>, _: &Self::Ghost) -> Vec<Gauge> {
-        audit::gauges(nodes)
+        spec::gauges(nodes)
     }
     fn staging(_: u16, _: &Params) -> Staging {
         Staging::default().has_knobs(true)
     }
     fn scene(nodes: &Nodes<'_>, _: &Self::Ghost, _: &Trace, _: u64) -> Scene {
-        super::scene::scene(nodes)
+        scene::scene(nodes)
     }
     fn layout(_: u16, _: &Params) -> Layout {
         let tiers = Layout::columns([0..1, 1..2, 2..4, 4..6, 6..7]).with_talk_among(4..6);
@@ -180,7 +184,7 @@ impl Observe for Shop {
         )
         .columns(["open", "queued", "accounts", "per page"])
         .rows(SERVICES.map(|node| service_row(nodes, node)));
-        vec![customers.into(), services.into(), prices::table(nodes).into()]
+        vec![customers.into(), services.into(), table(nodes).into()]
     }
 }
 
@@ -200,7 +204,7 @@ fn safeguard(seen: &Observation<'_, Shop>) -> Option<EventMark> {
             "awaits the write".to_owned()
         }
         (Some((_, Message::Event(Event::Canceled(account)))), _)
-            if params.on(CAUSAL_DELIVERY) && !audit::parcel(seen, *account).is_placed =>
+            if params.on(CAUSAL_DELIVERY) && !spec::parcel(seen, *account).is_placed =>
         {
             format!("holds cancel {account}")
         }
@@ -223,7 +227,7 @@ fn lost_events(trace: &Trace) -> Vec<Account> {
 /// The visits in the table, newest first. The last complaint keeps a row while the shop remembers it.
 fn shown_visits<'a>(nodes: &Nodes<'a>) -> Vec<(Account, &'a Visit)> {
     // Under load, the newest visits are all still waiting and would crowd out the rest.
-    let visits = audit::visits(nodes)
+    let visits = spec::visits(nodes)
         .enumerate()
         .filter(|(age, (_, visit))| *age == 0 || !visit.is_waiting());
     let mut visits = Vec::from_iter(visits.map(|(_, visit)| visit));
@@ -246,14 +250,14 @@ fn customer_row(nodes: &Nodes<'_>, account: Account, visit: &Visit, lost: &[Acco
             let saw = if last == Some(&Answer::Ok) { "false “ok”" } else { saw };
             Cell::new(format!("✗ {saw}")).tone(Tone::Bad).hint(complaint.text())
         }
-        None if audit::is_satisfied(nodes, account, visit) => {
+        None if spec::is_satisfied(nodes, account, visit) => {
             Cell::new(format!("✓ {saw}")).tone(Tone::Good).hint("satisfied")
         }
         None => Cell::new(saw),
     };
     let route = nodes.disk(GATEWAY).and_then(|disk| disk.access_log.get(&account));
     let stored = REPLICAS.map(|node| {
-        audit::row(nodes, node, account).map_or_else(Cell::default, |row| {
+        spec::row(nodes, node, account).map_or_else(Cell::default, |row| {
             let cell = Cell::new(row.text(node));
             if row.record == Record::default() {
                 cell
@@ -262,12 +266,12 @@ fn customer_row(nodes: &Nodes<'_>, account: Account, visit: &Visit, lost: &[Acco
             }
         })
     });
-    let parcel = match audit::parcel(nodes, account) {
+    let parcel = match spec::parcel(nodes, account) {
         Parcel { ships: true, .. } => "ships",
         Parcel { is_placed: true, .. } => "canceled",
         _ => "",
     };
-    let was_resent = lost.contains(&account) && audit::is_satisfied(nodes, account, visit);
+    let was_resent = lost.contains(&account) && spec::is_satisfied(nodes, account, visit);
     let parcel = if was_resent { format!("{parcel} (resent)") } else { parcel.to_owned() };
     LedgerRow::new(format!("#{account}"))
         .cells([saw, Cell::new(list(route.into_iter().flatten().flatten(), ""))])
@@ -285,4 +289,25 @@ fn service_row(nodes: &Nodes<'_>, node: NodeId) -> LedgerRow {
         .cells([Cell::new(open), Cell::new(pages.len())])
         .cell(Cell::new(accounts).hint("different accounts in the queue"))
         .cell(Cell::new(whole_ms(render_us(node, nodes.params()))))
+}
+
+/// A row for each choice of safeguards that customers have met.
+fn table(nodes: &Nodes<'_>) -> Ledger {
+    let row = |(safeguards, waits): (&u32, &Waits)| {
+        let label = |(switch, _): (Switch, _)| PARAMS[usize::from(switch.index())].label;
+        let row = match chosen(*safeguards).map(label).collect::<Vec<_>>().as_slice() {
+            [] => LedgerRow::new("No safeguard"),
+            few @ ([_] | [_, _]) => LedgerRow::new(few.join(" + ")).note(capital(&of(*safeguards))),
+            many => LedgerRow::new(format!("{} safeguards", many.len())),
+        };
+        row.cell(Cell::new(whole_ms(waits.waited_us / i64::from(waits.answers.max(1)))))
+            .cell(Cell::new(format!("{} of {}", waits.failures, waits.answers)))
+    };
+    let waits = nodes.disk(CUSTOMERS).into_iter().flat_map(|disk| disk.customers.waits.iter());
+    Ledger::new(
+        "Prices",
+        "For each choice of safeguards so far: the mean wait for an answer, and how many requests ended in an error or a timeout.",
+    )
+    .columns(["wait", "failed"])
+    .rows(waits.map(row))
 }

@@ -1,9 +1,11 @@
 //! The traffic: customers who each run one errand, and a price crawler.
 
-use super::message::{Action, Answer, Message, Request, RequestId, Response, Version};
-use super::params::{CRAWL_RATE, ERRAND, EVERY, safeguards};
-use super::prices::Waits;
-use super::{Account, CRAWLER, Cx, GATEWAY, Timer, recent};
+use crate::the_order_that_got_lost::message::{
+    Action, Answer, Message, Request, RequestId, Response, Version,
+};
+use crate::the_order_that_got_lost::params::{CRAWL_RATE, ERRAND, EVERY, safeguards};
+use crate::the_order_that_got_lost::prices::Waits;
+use crate::the_order_that_got_lost::{Account, CRAWLER, Cx, GATEWAY, Timer, recent};
 use engine::sim::sorted::SortedMap;
 
 /// How long a customer waits for a response.

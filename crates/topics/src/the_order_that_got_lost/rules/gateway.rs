@@ -1,9 +1,11 @@
 //! The gateway admits requests and spreads them over the two services.
 
-use super::message::{Answer, Message, Request, RequestId, Response};
-use super::params::{HEALTH_CHECKS, LEAST_REQUESTS, RATE_LIMIT};
-use super::{Account, CRAWLER, CUSTOMERS, Cx, SERVICES, STEPS, Timer, recent, zone};
 use crate::rate_limiting::limits::{self, Limit, Limiter, State};
+use crate::the_order_that_got_lost::message::{Answer, Message, Request, RequestId, Response};
+use crate::the_order_that_got_lost::params::{HEALTH_CHECKS, LEAST_REQUESTS, RATE_LIMIT};
+use crate::the_order_that_got_lost::{
+    Account, CRAWLER, CUSTOMERS, Cx, SERVICES, STEPS, Timer, recent, zone,
+};
 use engine::sim::NodeId;
 use engine::sim::sorted::SortedMap;
 

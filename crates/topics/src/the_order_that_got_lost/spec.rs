@@ -1,12 +1,12 @@
 //! Compares what customers were told with what the shop did. Reports symptoms, never causes.
 
-use super::coupons::BALANCES;
-use super::customers::{CART, NEW_ADDRESS, Visit};
 use super::message::{Action, Answer, Event, Message};
 use super::params::{self, safeguards};
-use super::participant::Part;
-use super::replica::{Record, Row};
-use super::warehouse::Parcel;
+use super::rules::coupons::BALANCES;
+use super::rules::customers::{CART, NEW_ADDRESS, Visit};
+use super::rules::participant::Part;
+use super::rules::replica::{Record, Row};
+use super::rules::warehouse::Parcel;
 use super::{Account, CUSTOMERS, REPLICAS, SERVICES, Shop, Timer, WAREHOUSE, prices};
 use engine::sim::scene::Gauge;
 use engine::sim::{

@@ -1,8 +1,8 @@
 //! The latest complaint, at the customers. Its cause is for the reader to find.
 
-use super::CUSTOMERS;
-use super::audit::{self, Complaint, Nodes};
 use crate::common::scene::asking;
+use crate::the_order_that_got_lost::CUSTOMERS;
+use crate::the_order_that_got_lost::spec::{self, Complaint, Nodes};
 use engine::sim::scene::{Knob, Scene};
 
 /// A complaint is shown until this many more customers have come.
@@ -10,7 +10,7 @@ const COMPLAINT_AGE_MAX: usize = 8;
 
 pub fn scene(nodes: &Nodes<'_>) -> Scene {
     let mut scene = Scene::default();
-    let mut visits = audit::visits(nodes).take(COMPLAINT_AGE_MAX);
+    let mut visits = spec::visits(nodes).take(COMPLAINT_AGE_MAX);
     let complaint = visits.find_map(|(account, visit)| Complaint::of(nodes, account, visit));
 
     scene.harms.extend(complaint.map(|complaint| (CUSTOMERS, symptom(complaint).to_owned())));

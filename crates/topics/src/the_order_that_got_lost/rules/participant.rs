@@ -1,10 +1,10 @@
 //! A replica's part of a change that a service [coordinates](super::checkout).
 
 use super::checkout::{Step, Work};
-use super::message::{Event, Request, RequestId};
-use super::params::OUTBOX;
 use super::replica::{Record, Row, publish};
-use super::{Account, Cx, REPLICAS};
+use crate::the_order_that_got_lost::message::{Event, Request, RequestId};
+use crate::the_order_that_got_lost::params::OUTBOX;
+use crate::the_order_that_got_lost::{Account, Cx, REPLICAS};
 use engine::sim::NodeId;
 
 const STOCK: NodeId = REPLICAS[1];

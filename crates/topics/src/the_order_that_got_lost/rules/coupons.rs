@@ -1,11 +1,11 @@
 //! Redeeming a coupon: a service reads the balance from replica 4 and writes it back, under a lease
 //! from replica 5, with or without fencing tokens (Kleppmann, "How to do distributed locking", 2016).
 
-use super::message::{Answer, Message, Request, RequestId};
-use super::params::{FENCING_TOKENS, PAUSE};
 use super::replica::Row;
 use super::service::{ATTEMPTS_MAX, call_number};
-use super::{Cx, GATEWAY, REPLICAS, RETRY_US, SERVICES, Timer};
+use crate::the_order_that_got_lost::message::{Answer, Message, Request, RequestId};
+use crate::the_order_that_got_lost::params::{FENCING_TOKENS, PAUSE};
+use crate::the_order_that_got_lost::{Cx, GATEWAY, REPLICAS, RETRY_US, SERVICES, Timer};
 use engine::sim::NodeId;
 use engine::sim::sorted::SortedMap;
 

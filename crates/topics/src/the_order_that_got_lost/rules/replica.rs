@@ -2,17 +2,19 @@
 
 use super::checkout;
 use super::coupons::{self, Lock, Wallet};
-use super::message::{Action, Answer, Event, Message, Request, RequestId, Response, Version};
-use super::params::{
-    DISK_LIFE, HYBRID_CLOCKS, IDEMPOTENCY_KEYS, MERGE_CARTS, OUTBOX, READ_YOUR_WRITES, TWO_COPIES,
-};
 use super::participant::{self, Part, Staged};
-use super::{
-    Account, Cx, REPLICAS, RETRY_US, STEPS, Timer, WAREHOUSE, other_replica, recent, zone,
-};
 use crate::clock_synchronization::timestamps::hybrid::Hybrid;
 use crate::common::versions::at_most;
 use crate::crdts::replicas::set::GSet;
+use crate::the_order_that_got_lost::message::{
+    Action, Answer, Event, Message, Request, RequestId, Response, Version,
+};
+use crate::the_order_that_got_lost::params::{
+    DISK_LIFE, HYBRID_CLOCKS, IDEMPOTENCY_KEYS, MERGE_CARTS, OUTBOX, READ_YOUR_WRITES, TWO_COPIES,
+};
+use crate::the_order_that_got_lost::{
+    Account, Cx, REPLICAS, RETRY_US, STEPS, Timer, WAREHOUSE, other_replica, recent, zone,
+};
 use engine::sim::sorted::SortedMap;
 use engine::sim::{NodeId, list};
 

@@ -1,9 +1,9 @@
 //! The queue that tells the warehouse what to pack.
 
 use super::checkout::{Step, Work};
-use super::message::{Event, Message, RequestId};
-use super::params::{CAUSAL_DELIVERY, OUTBOX};
-use super::{Account, Cx, STEPS};
+use crate::the_order_that_got_lost::message::{Event, Message, RequestId};
+use crate::the_order_that_got_lost::params::{CAUSAL_DELIVERY, OUTBOX};
+use crate::the_order_that_got_lost::{Account, Cx, STEPS};
 use engine::sim::NodeId;
 use engine::sim::sorted::SortedMap;
 

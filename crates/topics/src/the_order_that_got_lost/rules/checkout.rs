@@ -4,11 +4,13 @@
 //! A purchase by gift card changes two nodes: replica 4 keeps the cards, and replica 5 the stock.
 //! Any other write changes both replicas, and the queue if it has an event and there is no outbox.
 
-use super::message::{Action, Answer, Event, Message, Request, RequestId, Response, Version};
-use super::params::ATOMIC_COMMIT;
 use super::replica::Record;
 use super::service::{ATTEMPTS_MAX, call_number, home};
-use super::{
+use crate::the_order_that_got_lost::message::{
+    Action, Answer, Event, Message, Request, RequestId, Response, Version,
+};
+use crate::the_order_that_got_lost::params::ATOMIC_COMMIT;
+use crate::the_order_that_got_lost::{
     Account, Cx, GATEWAY, REPLICAS, RETRY_US, STEPS, Timer, WAREHOUSE, other_replica, recent,
 };
 use engine::sim::NodeId;

@@ -1,9 +1,13 @@
 //! A service renders pages one at a time and passes all other requests to the store.
 
-use super::message::{Action, Answer, Message, Request, RequestId, Response};
-use super::params::{RENDER, STOCK_PRIMARY};
 use super::replica::Record;
-use super::{Cx, GATEWAY, REPLICAS, RETRY_US, STEPS, Timer, other_replica, zone};
+use crate::the_order_that_got_lost::message::{
+    Action, Answer, Message, Request, RequestId, Response,
+};
+use crate::the_order_that_got_lost::params::{RENDER, STOCK_PRIMARY};
+use crate::the_order_that_got_lost::{
+    Cx, GATEWAY, REPLICAS, RETRY_US, STEPS, Timer, other_replica, zone,
+};
 use engine::sim::sorted::SortedMap;
 use engine::sim::{NodeId, Params};
 
