@@ -4,23 +4,23 @@
 //! transaction, a statement at a time. When all transactions have ended, the `judge` package names
 //! the anomalies. Durability is not modeled: a crash abandons the round.
 
-mod answers;
-mod client;
-mod database;
-mod free_play;
 mod params;
-mod promises;
-mod scene;
+mod rules {
+    pub mod client;
+    pub mod database;
+}
 mod schedule;
 mod show;
+mod spec;
 
-use super::{Entry, Topic, Workload};
-use client::Client;
-use database::Database;
+use crate::{Entry, Topic, Workload};
 use engine::sim::{
-    Conditions, Context, Env, Erased, ExhibitKind, Latency, Never, Node, NodeId, ParamSpec,
-    Protocol, Timers,
+    Conditions, Context, Env, Erased, ExhibitKind, Latency, MessageKind, Messages, Never, Node,
+    NodeId, ParamSpec, Protocol, Timers, Tone,
 };
+use rules::client::Client;
+use rules::database::Database;
+use spec::answers;
 
 static TWO_ROWS: Erased<TwoRows> = Erased::new();
 
@@ -34,7 +34,7 @@ pub const TOPIC: Topic = Topic {
         source: "Berenson et al., A Critique of ANSI SQL Isolation Levels, 1995; Cahill, Röhm & Fekete, Serializable Isolation for Snapshot Databases, 2008",
         summary: "Clients run concurrent transactions on two rows, at an isolation level of your choice.",
         algorithm: &TWO_ROWS,
-        workload: Some(Workload::Transactions(show::history)),
+        workload: Some(Workload::Transactions(spec::history)),
         nodes: (3, 3, 4),
         network: Conditions::faultless(Latency::Uniform(20_000, 40_000)),
     }],
@@ -108,6 +108,50 @@ enum Message {
     Result(Sequence, Effect),
 }
 
+const START: MessageKind =
+    MessageKind::request("Start", "GO", Tone::Neutral, "The rows are reset for a new round.");
+const READ: MessageKind = MessageKind::request("Read", "R", Tone::Follower, "Reads a row.");
+const WRITE: MessageKind = MessageKind::request("Write", "W", Tone::Candidate, "Writes a row.");
+const END: MessageKind = MessageKind::request("End", "END", Tone::Leader, "Commits or rolls back.");
+const RESULT: MessageKind =
+    MessageKind::reply("Result", "OK", Tone::Good, "The statement succeeded.");
+const ABORTED: MessageKind =
+    MessageKind::reply("Aborted", "NO", Tone::Bad, "The transaction's writes are undone.");
+
+impl Messages for Message {
+    const KINDS: &'static [MessageKind] = &[START, READ, WRITE, END, RESULT, ABORTED];
+
+    fn kind(&self) -> &'static MessageKind {
+        match self {
+            Message::Start { .. } => &START,
+            Message::Execute(_, Statement::Read(_)) => &READ,
+            Message::Execute(_, Statement::Write(..)) => &WRITE,
+            Message::Execute(..) => &END,
+            Message::Result(_, Effect::Aborted(_)) => &ABORTED,
+            Message::Result(..) => &RESULT,
+        }
+    }
+    fn describe(&self) -> String {
+        match *self {
+            Message::Start { round, .. } => format!("Start round {round}"),
+            Message::Execute(_, Statement::Read(row)) => format!("Read {}", row.name()),
+            Message::Execute(_, Statement::Write(row, value)) => {
+                format!("Write {}", equation(row, value))
+            }
+            Message::Execute(_, Statement::Commit) => "Commit".to_owned(),
+            Message::Execute(_, Statement::Rollback) => "Roll back".to_owned(),
+            Message::Result(_, effect) => format!("The transaction {}", effect.text()),
+        }
+    }
+    fn label(&self) -> String {
+        match self {
+            Self::Start { .. } => "Start".to_owned(),
+            Self::Execute(..) => self.describe(),
+            Self::Result(_, effect) => effect.label(),
+        }
+    }
+}
+
 #[derive(Clone, PartialEq, Hash, Debug)]
 enum Volatile {
     Database(Database),
@@ -164,5 +208,43 @@ impl Protocol for TwoRows {
         *node.volatile = Volatile::Database(Database::new(round, cx.params()));
         cx.broadcast(Message::Start { round, workload });
         cx.set_timer(NextRound, IDLE_US);
+    }
+}
+
+/// "x=−50"
+fn equation(row: Row, value: i32) -> String {
+    format!("{}={}{}", row.name(), if value < 0 { "−" } else { "" }, value.unsigned_abs())
+}
+
+impl Effect {
+    /// Completes "T1 …".
+    fn text(self) -> String {
+        let text = match self {
+            Effect::Read(row, value) => return format!("reads {}", equation(row, value)),
+            Effect::Wrote(row, value) => return format!("writes {}", equation(row, value)),
+            Effect::Waits => "waits for a lock",
+            Effect::Committed => "commits",
+            Effect::Aborted(Reason::Rollback) => "rolls back",
+            Effect::Aborted(Reason::Deadlock) => "is aborted to break a deadlock",
+            Effect::Aborted(Reason::WriteConflict) => {
+                "is aborted: the row has changed since its snapshot"
+            }
+            Effect::Aborted(Reason::DangerousStructure) => {
+                "is aborted: its commit could close a cycle"
+            }
+        };
+        text.to_owned()
+    }
+
+    /// What the answer wears on the stage.
+    fn label(self) -> String {
+        let word = match self {
+            Effect::Read(row, value) => return equation(row, value),
+            Effect::Wrote(..) => "Written",
+            Effect::Waits => "Wait",
+            Effect::Committed => "Committed",
+            Effect::Aborted(_) => "Aborted",
+        };
+        word.to_owned()
     }
 }

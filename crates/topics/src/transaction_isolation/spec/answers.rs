@@ -3,8 +3,8 @@
 //! Values repeat, so answers alone do not say which version a read saw. The judge takes that from the
 //! database's schedule, which is believed only as far as it explains every answer.
 
-use super::schedule::Schedule;
-use super::{DATABASE, Effect, Message, Transaction, TwoRows};
+use crate::transaction_isolation::schedule::Schedule;
+use crate::transaction_isolation::{DATABASE, Effect, Message, Transaction, TwoRows};
 use engine::sim::Transition;
 
 /// The database's answers, by client, and for each in the order in which they were sent.
@@ -45,9 +45,9 @@ impl Answers {
 
 #[cfg(test)]
 mod tests {
-    use super::super::Row;
-    use super::super::schedule::Step;
     use super::*;
+    use crate::transaction_isolation::Row;
+    use crate::transaction_isolation::schedule::Step;
     use engine::sim::NodeId;
 
     #[test]

@@ -1,10 +1,12 @@
 //! What a fault does to a round: a transaction that never commits, or a commit that its client never hears of.
 
-use super::answers::Answers;
-use super::database::Database;
-use super::show::{anomalies, committed_rows, database};
-use super::{DATABASE, Effect, Message, Row, Transaction, TwoRows, Volatile};
 use crate::common::absence::{absent, lost_anyway};
+use crate::transaction_isolation::rules::database::Database;
+use crate::transaction_isolation::spec::answers::Answers;
+use crate::transaction_isolation::spec::{anomalies, committed_rows, database};
+use crate::transaction_isolation::{
+    DATABASE, Effect, Message, Row, Transaction, TwoRows, Volatile,
+};
 use engine::sim::free_play::{Aftermath, Fault, Work};
 use engine::sim::{Cluster, Messages};
 

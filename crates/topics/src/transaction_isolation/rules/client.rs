@@ -1,9 +1,9 @@
 //! The clients and the transactions that they run.
 
-use super::Row::{X, Y};
-use super::Statement::{Commit, Read, Rollback, Write};
-use super::params::STATEMENTS;
-use super::{Cx, DATABASE, Effect, Message, Sequence, Statement};
+use crate::transaction_isolation::Row::{X, Y};
+use crate::transaction_isolation::Statement::{Commit, Read, Rollback, Write};
+use crate::transaction_isolation::params::STATEMENTS;
+use crate::transaction_isolation::{Cx, DATABASE, Effect, Message, Sequence, Statement};
 
 #[derive(Clone, PartialEq, Hash, Debug, Default)]
 pub struct Client {

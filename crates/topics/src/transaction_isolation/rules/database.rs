@@ -1,8 +1,12 @@
 //! Concurrency control, one function for each rule.
 
-use super::params::{FIRST_UPDATER_WINS, HOLD_READ_LOCKS, Level, OWN_WRITES, WRITE_LOCKS};
-use super::schedule::{Schedule, Step, Version, newest};
-use super::{Cx, Effect, Message, Reason, Row, Sequence, Statement, Transaction};
+use crate::transaction_isolation::params::{
+    FIRST_UPDATER_WINS, HOLD_READ_LOCKS, Level, OWN_WRITES, WRITE_LOCKS,
+};
+use crate::transaction_isolation::schedule::{Schedule, Step, Version, newest};
+use crate::transaction_isolation::{
+    Cx, Effect, Message, Reason, Row, Sequence, Statement, Transaction,
+};
 use engine::sim::Params;
 
 #[derive(Clone, PartialEq, Hash, Debug)]

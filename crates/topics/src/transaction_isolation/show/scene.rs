@@ -1,12 +1,14 @@
 //! The statements in the order in which they ran, above what the isolation level goes by: versions,
 //! locks, or dependencies.
 
-use super::database::Database;
-use super::params::{HOLD_READ_LOCKS, Level, WRITE_LOCKS};
-use super::schedule::Step;
-use super::show::{anomalies, database, equation};
-use super::{DATABASE, Effect, Message, Reason, Row, Statement, TwoRows};
 use crate::common::scene::{arrived, hue, latest, pausing};
+use crate::transaction_isolation::params::{HOLD_READ_LOCKS, Level, WRITE_LOCKS};
+use crate::transaction_isolation::rules::database::Database;
+use crate::transaction_isolation::schedule::{self, Step};
+use crate::transaction_isolation::spec::{anomalies, database};
+use crate::transaction_isolation::{
+    DATABASE, Effect, Message, Reason, Row, Statement, TwoRows, equation,
+};
 use engine::sim::scene::{Fill, Piece, Scene, Seat, Slots};
 use engine::sim::{Cluster, Tone, Trace};
 
@@ -68,8 +70,8 @@ fn bookkeeping(cluster: &Nodes<'_>, database: &Database, trace: &Trace) -> Slots
 
 fn versions(database: &Database, of: Row) -> Vec<Piece> {
     let schedule = &database.schedule;
-    let first = Piece::new(of as u8, equation(of, super::schedule::newest(&[])), Tone::Neutral)
-        .under("at first");
+    let first =
+        Piece::new(of as u8, equation(of, schedule::newest(&[])), Tone::Neutral).under("at first");
     let written =
         (Row::ALL.len() as u64..).zip(&schedule.0).filter_map(|(id, step)| match step.effect {
             Effect::Wrote(row, value) if row == of => {
