@@ -11,8 +11,9 @@ mod siblings;
 mod stamp;
 mod vector;
 
-use super::{Entry, Topic, Workload};
+use crate::{Entry, Topic, Workload};
 use engine::sim::{Conditions, Erased, ExhibitKind, Latency};
+use mutex::export;
 pub use vector::{Relation, Vector};
 
 /// Latencies that differ enough for messages to overtake each other. Only then do the rules have work to
@@ -56,7 +57,7 @@ pub const TOPIC: Topic = Topic {
             source: "Lamport, Time, Clocks, and the Ordering of Events in a Distributed System, 1978",
             summary: "Requests wait in the order of their stamps, and a node takes its turn once all clocks are past its request.",
             algorithm: &MUTEX,
-            workload: Some(Workload::Clients(&mutex::export::CLIENTS)),
+            workload: Some(Workload::Clients(&export::CLIENTS)),
             nodes: (2, 3, 5),
             network: UNEVEN,
         },

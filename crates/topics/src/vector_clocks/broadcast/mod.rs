@@ -13,19 +13,19 @@
 //! To receive a post is not yet to read it: what is not due is held back. Nothing is sent again, so what
 //! the network loses is missing for good.
 
-mod causes;
-mod free_play;
 mod params;
-mod promises;
 mod rules;
-mod scene;
 mod show;
+mod spec;
 
 use super::inbox::Inbox;
 use super::vector::Vector;
-use causes::Causes;
-use engine::sim::{CommandId, Context, Env, Never, Node, NodeId, Outcome, ParamSpec, Protocol};
+use engine::sim::{
+    CommandId, Context, Env, MessageKind, Messages, Never, Node, NodeId, Outcome, ParamSpec,
+    Protocol, Tone,
+};
 pub use params::{Order, Write};
+use spec::causes::Causes;
 
 type Cx<'a> = Context<'a, Broadcast>;
 type This<'a> = Node<'a, Broadcast>;
@@ -100,6 +100,56 @@ impl Message {
         match self {
             Message::Post(post) | Message::Submit(post) => Some(post),
             Message::Timed { timed, .. } => timed.post.as_ref(),
+        }
+    }
+}
+
+const POST: MessageKind =
+    MessageKind::request("Post", "P", Tone::Leader, "What somebody wrote to the group.");
+const SUBMIT: MessageKind = MessageKind::request(
+    "Submit",
+    "S",
+    Tone::Candidate,
+    "A post on its way to the sequencer, which will number it.",
+);
+const ACKNOWLEDGEMENT: MessageKind = MessageKind::reply(
+    "Acknowledgement",
+    "ack",
+    Tone::Follower,
+    "A Lamport stamp: from now on the sender's stamps are higher.",
+);
+
+impl Messages for Message {
+    const KINDS: &'static [MessageKind] = &[POST, SUBMIT, ACKNOWLEDGEMENT];
+
+    fn kind(&self) -> &'static MessageKind {
+        match self {
+            Message::Submit(_) => &SUBMIT,
+            _ if self.post().is_some() => &POST,
+            _ => &ACKNOWLEDGEMENT,
+        }
+    }
+    fn describe(&self) -> String {
+        match self {
+            Message::Post(post) if post.number > 0 => {
+                format!("Number {}: {}", post.number, post.text)
+            }
+            Message::Post(post) => format!("{}, {}", post.text, post.vector),
+            Message::Submit(post) => format!("{}, to be numbered", post.text),
+            Message::Timed { timed, .. } => match &timed.post {
+                Some(post) => format!("{}, time {}", post.text, timed.time),
+                None => format!("Acknowledgement, time {}", timed.time),
+            },
+        }
+    }
+    fn label(&self) -> String {
+        let text = match self {
+            Message::Submit(post) => &post.text,
+            _ => self.post().map_or("Got it", |post| &post.text),
+        };
+        match text.char_indices().nth(17) {
+            Some((cut, _)) if text.chars().count() > 18 => format!("{}…", text[..cut].trim_end()),
+            _ => text.to_owned(),
         }
     }
 }

@@ -10,17 +10,15 @@
 //! Sending and receiving are events too. Nodes do something at random moments, and whatever a client
 //! tells them to.
 
-mod free_play;
 pub mod params;
-pub mod past;
 mod rules;
-mod scene;
-pub mod show;
+pub(super) mod show;
+pub(super) mod spec;
 
 use super::vector::Vector;
 use engine::sim::{CommandId, Context, Env, Messages, Node, NodeId, ParamSpec, Protocol, Timers};
 pub use params::Deed;
-use past::Past;
+use spec::past::Past;
 
 type Cx<'a> = Context<'a, Clocks>;
 type This<'a> = Node<'a, Clocks>;

@@ -12,20 +12,19 @@
 //! nobody, so all others wait.
 
 pub(super) mod export;
-mod free_play;
-mod grants;
 mod params;
-mod promises;
 mod rules;
-mod scene;
 mod show;
+mod spec;
 
 use super::inbox::Inbox;
 use super::stamp::Stamp;
 use super::vector::Vector;
-use engine::sim::{CommandId, Context, Env, Node, NodeId, ParamSpec, Protocol, Timers};
-use grants::Grants;
+use engine::sim::{
+    CommandId, Context, Env, MessageKind, Messages, Node, NodeId, ParamSpec, Protocol, Timers, Tone,
+};
 pub use params::Enter;
+use spec::grants::Grants;
 
 type Cx<'a> = Context<'a, Mutex>;
 type This<'a> = Node<'a, Mutex>;
@@ -83,6 +82,39 @@ pub enum What {
 pub struct Message {
     pub number: u32,
     pub dated: Dated,
+}
+
+const REQUEST: MessageKind =
+    MessageKind::request("Request", "R", Tone::Candidate, "Its sender wants the resource.");
+const ACKNOWLEDGEMENT: MessageKind = MessageKind::reply(
+    "Acknowledgement",
+    "ack",
+    Tone::Candidate,
+    "The request is queued, and the sender's clock is past it.",
+);
+const RELEASE: MessageKind =
+    MessageKind::request("Release", "L", Tone::Good, "Its sender no longer needs the resource.");
+
+impl Messages for Message {
+    const KINDS: &'static [MessageKind] = &[REQUEST, ACKNOWLEDGEMENT, RELEASE];
+
+    fn kind(&self) -> &'static MessageKind {
+        match self.dated.what {
+            What::Request => &REQUEST,
+            What::Acknowledgement => &ACKNOWLEDGEMENT,
+            What::Release => &RELEASE,
+        }
+    }
+    fn describe(&self) -> String {
+        format!("{}, stamp {}", self.kind().name, self.dated.time)
+    }
+    fn label(&self) -> String {
+        match self.dated.what {
+            What::Request => format!("Request, time {}", self.dated.time),
+            What::Acknowledgement => "Got it".to_owned(),
+            What::Release => "Release".to_owned(),
+        }
+    }
 }
 
 /// What nodes wait for.

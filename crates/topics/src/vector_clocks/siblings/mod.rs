@@ -8,21 +8,20 @@
 //!   server ───────────────── Versions ────────▶ server     after each write
 //! ```
 
-mod free_play;
 mod params;
 mod rules;
-mod scene;
 mod show;
+mod spec;
 mod versions;
-mod writes;
 
 use super::vector::Vector;
 use engine::sim::sorted::SortedMap;
-use engine::sim::{CommandId, Context, Env, Messages, Node, NodeId, ParamSpec, Protocol, Timers};
+use engine::sim::{
+    CommandId, Context, Env, Messages, Node, NodeId, ParamSpec, Protocol, Timers, list,
+};
 pub use params::Wish;
-use show::values;
-use versions::Siblings;
-use writes::Writes;
+use spec::writes::Writes;
+use versions::{Siblings, Version};
 
 type Cx<'a> = Context<'a, Store>;
 type This<'a> = Node<'a, Store>;
@@ -122,4 +121,8 @@ impl Protocol for Store {
     fn on_command(node: &mut This<'_>, id: CommandId, wish: &Wish, cx: &mut Cx<'_>) {
         rules::ask(node, id, *wish, cx);
     }
+}
+
+fn values(versions: &[Version]) -> String {
+    list(versions.iter().map(|version| version.value), "none")
 }

@@ -1,6 +1,6 @@
 //! What really happened before what. No node knows this: both clocks are checked against it.
 
-use super::{Clocks, Stable};
+use crate::vector_clocks::clocks::{Clocks, Stable};
 use crate::vector_clocks::vector::{Relation, Vector};
 use engine::sim::sorted::SortedMap;
 use engine::sim::{Broken, NodeId, Transition};

@@ -1,8 +1,8 @@
 //! Every write, and the versions that its client had before it. The versions that the servers keep are
 //! checked against this. No vector is consulted, so a dot that is used twice hides nothing.
 
-use super::versions::{Dot, Version};
-use super::{Message, SERVERS, Store, is_server};
+use crate::vector_clocks::siblings::versions::{Dot, Version};
+use crate::vector_clocks::siblings::{Message, SERVERS, Store, is_server};
 use engine::sim::sorted::SortedMap;
 use engine::sim::{Broken, Choice, Cluster, NodeId, Transition};
 

@@ -1,9 +1,9 @@
 //! What a fault does to logical clocks: they never wait, but they miss what a message would have told.
 
-use super::Clocks;
-use super::params::{COUNT_RECEIPTS, SHOW_VECTORS, TAKE_MAX};
-use super::past::Past;
 use crate::common::reach::running;
+use crate::vector_clocks::clocks::Clocks;
+use crate::vector_clocks::clocks::params::{COUNT_RECEIPTS, SHOW_VECTORS, TAKE_MAX};
+use crate::vector_clocks::clocks::spec::past::Past;
 use crate::vector_clocks::vector::Vector;
 use engine::sim::free_play::{Aftermath, Ask, Fault, Work};
 use engine::sim::{Cluster, NodeId, list};

@@ -1,6 +1,7 @@
 //! In which order the resource was granted. No node sees all of it.
 
-use super::{Mutex, Stamp};
+use crate::vector_clocks::mutex::Mutex;
+use crate::vector_clocks::stamp::Stamp;
 use engine::sim::sorted::SortedSet;
 use engine::sim::{Broken, NodeId, Transition};
 

@@ -1,8 +1,8 @@
 //! The posts that each node has read, in its own order, and behind them those that it holds back.
 
-use super::causes::{Causes, differ};
-use super::{Broadcast, Post};
 use crate::common::scene::{asking, hue, latest, meaning, put_filled};
+use crate::vector_clocks::broadcast::spec::causes::{Causes, differ};
+use crate::vector_clocks::broadcast::{Broadcast, Post};
 use engine::sim::scene::{Fill, Knob, Piece, Scene, Typing};
 use engine::sim::{Cluster, NodeId};
 

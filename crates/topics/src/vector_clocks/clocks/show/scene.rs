@@ -1,9 +1,9 @@
 //! A lane of time for each node, with the stamps on its events.
 
-use super::params::SHOW_VECTORS;
-use super::past::{Happened, Name, Past};
-use super::{Clocks, Message};
 use crate::common::scene::{asking, meaning, recent, sent};
+use crate::vector_clocks::clocks::params::SHOW_VECTORS;
+use crate::vector_clocks::clocks::spec::past::{Happened, Name, Past};
+use crate::vector_clocks::clocks::{Clocks, Message};
 use engine::sim::scene::{Fill, Grip, Knob, Lanes, Piece, Pin, Scene, Seat, Stop};
 use engine::sim::sorted::SortedMap;
 use engine::sim::{Choice, Cluster, NodeId, Tone, Trace};

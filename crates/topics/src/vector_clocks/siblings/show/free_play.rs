@@ -1,11 +1,11 @@
 //! What a fault does to the versions. Each server takes writes alone, and tells the other afterward.
 
-use super::params::server_of;
-use super::writes::Writes;
-use super::{Message, SERVERS, Store, is_server};
 use crate::common::absence::{absent, lost_anyway, named};
 use crate::common::reach::running;
 use crate::common::text::several;
+use crate::vector_clocks::siblings::params::server_of;
+use crate::vector_clocks::siblings::spec::writes::Writes;
+use crate::vector_clocks::siblings::{Message, SERVERS, Store, is_server};
 use engine::sim::free_play::{Aftermath, Ask, Fault, Work};
 use engine::sim::{Cluster, NodeId};
 

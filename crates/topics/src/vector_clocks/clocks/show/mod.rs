@@ -1,17 +1,19 @@
-//! What the clocks show: invariants, facts, node views, the events and their pairs.
+//! What the clocks show: node views and the events and their pairs.
 
-use super::params::{CLOCK_CONDITION, EVENTS, SHOW_VECTORS, VECTORS_EXACT};
-use super::past::{Happened, Name, Past, in_words};
-use super::{Clocks, NextEvent, Stable, free_play};
+mod free_play;
+mod scene;
+
+use super::params::SHOW_VECTORS;
+use super::spec::past::{Happened, Name, Past, in_words};
+use super::{Clocks, NextEvent, Stable, spec};
 use crate::vector_clocks::stamp::Stamp;
 use crate::vector_clocks::vector::Relation;
 use engine::sim::free_play::FreePlay;
 use engine::sim::scene::{Board, Scene, Seats, Staging};
 use engine::sim::sorted::sort_by_key;
 use engine::sim::{
-    Acted, Assumption, Bindings, Cell, Cluster, EventMark, Exhibit, Fact, Invariant, Ledger,
-    LedgerRow, NodeId, NodeView, Observation, Observe, Params, Role, Room, Tone, Trace, Transition,
-    Tuning, list,
+    Assumption, Cell, Cluster, EventMark, Exhibit, Fact, Invariant, Ledger, LedgerRow, NodeId,
+    NodeView, Observation, Observe, Params, Role, Room, Tone, Trace, Transition, Tuning, list,
 };
 
 /// The most events of a node that a table shows: the last ones.
@@ -21,22 +23,9 @@ const PAIRS_MAX: usize = 10;
 
 impl Observe for Clocks {
     const TUNING: Tuning = super::params::TUNING;
-    const INVARIANTS: &'static [Invariant<Self>] = &[
-        Invariant {
-            name: CLOCK_CONDITION,
-            sentence: "If one event happened before another, its Lamport stamp is lower.",
-            check: |_, past| past.clock_condition(),
-        },
-        Invariant {
-            name: VECTORS_EXACT,
-            sentence: "One event happened before another exactly if its vector is lower.",
-            check: |_, past| past.vectors_exact(),
-        },
-    ];
-    const ASSUMPTIONS: &'static [Assumption] = &[Assumption::durable_disks(
-        "Lamport 1978: a clock only grows (IR1), and no process fails",
-    )];
-    const FACTS: &'static [Fact<Self>] = FACTS;
+    const INVARIANTS: &'static [Invariant<Self>] = spec::INVARIANTS;
+    const ASSUMPTIONS: &'static [Assumption] = spec::ASSUMPTIONS;
+    const FACTS: &'static [Fact<Self>] = spec::FACTS;
     const FREE_PLAY: Option<FreePlay<Self>> =
         Some(FreePlay::new(free_play::consequence, free_play::next_work));
 
@@ -72,65 +61,13 @@ impl Observe for Clocks {
         Staging::default().seats(Seats::Rows).board(Board::Across).has_knobs(true)
     }
     fn scene(cluster: &Cluster<'_, Self>, ghost: &Self::Ghost, trace: &Trace, _: u64) -> Scene {
-        super::scene::scene(cluster, ghost, trace)
+        scene::scene(cluster, ghost, trace)
     }
     fn exhibits(cluster: &Cluster<'_, Self>, past: &Past, _: &Trace) -> Vec<Exhibit> {
         let both = |_, event: &Happened| format!("{}, {}", event.lamport, event.vector);
         vec![pairs(past, &both).into(), stamps(cluster, past).into()]
     }
 }
-
-const FACTS: &[Fact<Clocks>] = &[
-    Fact::detail(
-        "clock-jumped",
-        "The Lamport clock of node {node} jumps from {from} to {to}, past the stamp of the message.",
-        |seen| {
-            let Acted { node, before, after } = seen.acted()?;
-            let (from, to) = (before.stable.lamport, after.stable.lamport);
-            (to > from + 1).then(|| Bindings::node(node).with("from", from).with("to", to))
-        },
-    ),
-    Fact::milestone(
-        "ordered-anyway",
-        "Lamport's stamps put event {first} before event {second}, yet neither happened before the other.",
-        |seen| {
-            let (first, second) = seen.ghost().ordered_anyway()?;
-            let about = Bindings::nodes([first.node, second.node]);
-            Some(about.with("first", first).with("second", second))
-        },
-    ),
-    Fact::milestone(
-        "learned-indirectly",
-        "Node {node} now knows of node {origin}, without a message from it: node {via} passed that on.",
-        |seen| {
-            let Acted { node, before, after } = seen.acted()?;
-            let (id, _) = seen.delivered()?;
-            let (before, after) = (&before.stable.vector, &after.stable.vector);
-            let is_new = |other: &NodeId| before.get(*other) == 0 && after.get(*other) > 0;
-            let mut others = seen.ids().filter(|other| *other != node && *other != id.from);
-            let origin = others.find(is_new)?;
-            let about = Bindings::nodes([origin, id.from, node]).with("node", node);
-            Some(about.with("origin", origin).with("via", id.from))
-        },
-    ),
-    Fact::milestone(
-        "run-over",
-        "All {events} events have happened. Of the pairs on different nodes, {concurrent} are concurrent.",
-        |seen| {
-            let is_over = seen.ids().all(|id| seen.disk(id).is_some_and(|disk| disk.left == 0));
-            let has_run = seen.ids().all(|id| seen.ghost().last(id).is_some());
-            let is_asked = seen.params().count(EVENTS) > 0;
-            if !is_asked || !is_over || !has_run || seen.messages().next().is_some() {
-                return None;
-            }
-            let (pairs, concurrent) = seen.ghost().pairs();
-            let percent = (200 * concurrent + pairs) / (2 * pairs.max(1));
-            let events = seen.ghost().events().count();
-            let about = Bindings::nodes(seen.ids()).with("events", events);
-            Some(about.with("concurrent", format!("{percent}%")))
-        },
-    ),
-];
 
 /// The last events, in the order of Lamport's stamps.
 fn latest(past: &Past) -> Vec<(Name, &Happened)> {

@@ -1,7 +1,8 @@
 //! Each node's queue of requests, and whom it waits for before it may take the resource.
 
-use super::{Mutex, Stable};
 use crate::common::scene::{asking, hue, put_filled};
+use crate::vector_clocks::mutex::Mutex;
+use crate::vector_clocks::mutex::spec::awaited;
 use crate::vector_clocks::stamp::Stamp;
 use engine::sim::scene::{Knob, Piece, Scene, Slots};
 use engine::sim::{Cluster, NodeId, Status};
@@ -33,15 +34,4 @@ pub fn scene(cluster: &Cluster<'_, Mutex>) -> Scene {
 
     scene.knobs.push(Knob::Press(asking("Ask at node 0", NodeId(0), "enter")));
     scene
-}
-
-/// The nodes that keep a node's request waiting: the first in line, and those it has yet to hear from.
-pub fn awaited(cluster: &Cluster<'_, Mutex>, node: NodeId, disk: &Stable) -> Vec<NodeId> {
-    let Some(own) = disk.request(node).filter(|_| !disk.is_inside) else { return Vec::new() };
-    let blocks = |other: &NodeId| {
-        let heard = Stamp { time: disk.heard.get(*other), node: *other };
-        let is_first = disk.queue.first().is_some_and(|first| first.node == *other);
-        *other != node && (heard < own || is_first)
-    };
-    cluster.ids().filter(blocks).collect()
 }

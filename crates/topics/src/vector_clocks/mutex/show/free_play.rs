@@ -1,12 +1,11 @@
 //! Who waits for whom after a fault. The algorithm needs every node and every message.
 
-use super::Mutex;
-use super::grants::Grants;
-use super::params::{ASKS, HEAR_FROM_ALL};
-use super::promises::is_stalled;
-use super::scene::awaited;
 use crate::common::absence::{absent, lost_anyway};
 use crate::common::reach::running;
+use crate::vector_clocks::mutex::Mutex;
+use crate::vector_clocks::mutex::params::{ASKS, HEAR_FROM_ALL};
+use crate::vector_clocks::mutex::spec::grants::Grants;
+use crate::vector_clocks::mutex::spec::{awaited, is_stalled};
 use engine::sim::free_play::{Aftermath, Ask, Fault, Work};
 use engine::sim::{Cluster, Messages, NodeId};
 

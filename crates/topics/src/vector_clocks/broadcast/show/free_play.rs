@@ -1,11 +1,13 @@
 //! What a fault does to a group's posts. Nothing is resent, so a lost post holds up those that follow it.
 
-use super::causes::Causes;
-use super::params::{AUTHORS_ORDER, FOLLOW_NUMBERS, HEAR_FROM_ALL, WAIT_FOR_CAUSES};
-use super::{Broadcast, Message, Order};
 use crate::common::absence::{absent, lost_anyway};
 use crate::common::reach::running;
 use crate::common::text::several;
+use crate::vector_clocks::broadcast::params::{
+    AUTHORS_ORDER, FOLLOW_NUMBERS, HEAR_FROM_ALL, WAIT_FOR_CAUSES,
+};
+use crate::vector_clocks::broadcast::spec::causes::Causes;
+use crate::vector_clocks::broadcast::{Broadcast, Message, Order};
 use engine::sim::Cluster;
 use engine::sim::free_play::{Aftermath, Ask, Fault, Work};
 

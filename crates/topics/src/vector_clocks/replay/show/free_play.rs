@@ -1,8 +1,9 @@
 //! What a fault does to a replayed log: the vectors count only the messages that arrive.
 
-use super::{Ghost, Replay};
 use crate::common::absence::absent;
 use crate::common::reach::running;
+use crate::vector_clocks::replay::Replay;
+use crate::vector_clocks::replay::spec::Ghost;
 use engine::sim::free_play::{Aftermath, Ask, Fault, Work};
 use engine::sim::{Cluster, list};
 

@@ -1,51 +1,30 @@
-//! What the store shows: invariants, facts, node views, the versions of each server.
+//! What the store shows: node views and the versions of each server.
 
-use super::params::{NO_FALSE_SIBLING, NO_LOST_WRITE, WRITES, server_of};
+mod free_play;
+mod scene;
+
+use super::params::server_of;
+use super::spec::writes::Writes;
+use super::spec::{self, Seen, taken_in};
 use super::versions::Version;
-use super::writes::Writes;
-use super::{NextWrite, SERVERS, Stable, Store, Volatile, free_play, is_server};
-use crate::common::absence::absent;
-use crate::common::reach::running;
+use super::{NextWrite, SERVERS, Stable, Store, Volatile, is_server, values};
 use engine::sim::free_play::FreePlay;
 use engine::sim::scene::{Scene, Seats, Staging};
 use engine::sim::{
-    Acted, Actor, Assumption, Bindings, Cast, Cell, Cluster, EventMark, Exhibit, Fact, Figure,
-    Invariant, Layout, Ledger, LedgerRow, Liveness, NodeId, NodeView, Observation, Observe, Params,
-    Role, Tone, Trace, Transition, Tuning, list,
+    Actor, Assumption, Cast, Cell, Cluster, EventMark, Exhibit, Fact, Figure, Invariant, Layout,
+    Ledger, LedgerRow, Liveness, NodeId, NodeView, Observe, Params, Role, Tone, Trace, Transition,
+    Tuning,
 };
 use std::ops::Range;
 
-type Seen<'a> = Observation<'a, Store>;
-
-pub fn values(versions: &[Version]) -> String {
-    list(versions.iter().map(|version| version.value), "none")
-}
-
 impl Observe for Store {
     const TUNING: Tuning = super::params::TUNING;
-    const INVARIANTS: &'static [Invariant<Self>] = &[
-        Invariant {
-            name: NO_LOST_WRITE,
-            sentence: "A version is dropped only if a client that saw it wrote again.",
-            check: |cluster, writes| writes.none_lost(cluster),
-        },
-        Invariant {
-            name: NO_FALSE_SIBLING,
-            sentence: "A version is dropped once a client that saw it writes another.",
-            check: |cluster, writes| writes.none_false(cluster),
-        },
-    ];
-    const ASSUMPTIONS: &'static [Assumption] =
-        &[Assumption::durable_disks("Riak: a server that forgets its counter needs a new ID")];
-    const LIVENESS: &'static [Liveness] =
-        &[Liveness::answers(|_, _| 1_000_000).behind_when(|world| {
-            running(world, SERVERS..world.nodes())
-                .any(|client| absent(world, client, [server_of(client, world.params())]).is_some())
-                .then_some("a client can't reach its server")
-        })];
+    const INVARIANTS: &'static [Invariant<Self>] = spec::INVARIANTS;
+    const ASSUMPTIONS: &'static [Assumption] = spec::ASSUMPTIONS;
+    const LIVENESS: &'static [Liveness] = spec::LIVENESS;
     const FREE_PLAY: Option<FreePlay<Self>> =
         Some(FreePlay::new(free_play::consequence, free_play::next_work));
-    const FACTS: &'static [Fact<Self>] = FACTS;
+    const FACTS: &'static [Fact<Self>] = spec::FACTS;
 
     fn layout(nodes: u16, _: &Params) -> Layout {
         Layout::columns([SERVERS..nodes, 0..SERVERS]).with_talk_among(0..SERVERS)
@@ -104,7 +83,7 @@ impl Observe for Store {
     }
 
     fn scene(cluster: &Cluster<'_, Self>, ghost: &Self::Ghost, _: &Trace, _: u64) -> Scene {
-        super::scene::scene(cluster, ghost)
+        scene::scene(cluster, ghost)
     }
 
     fn exhibits(cluster: &Cluster<'_, Self>, _: &Writes, _: &Trace) -> Vec<Exhibit> {
@@ -112,52 +91,8 @@ impl Observe for Store {
     }
 }
 
-const FACTS: &[Fact<Store>] = &[
-    Fact::detail("siblings", "Node {node} has {count} versions side by side: {values}.", |seen| {
-        let (node, versions) = taken_in(seen)?;
-        (versions.len() > 1).then(|| about(node, versions))
-    }),
-    Fact::milestone("one-version", "Node {node} has one version again: {values}.", |seen| {
-        let (node, versions) = taken_in(seen)?;
-        let before = &seen.acted()?.before.stable.siblings.versions;
-        (versions.len() == 1 && before.len() > 1).then(|| about(node, versions))
-    }),
-    Fact::milestone("many-siblings", "Node {node} has {count} versions side by side.", |seen| {
-        let (node, versions) = taken_in(seen)?;
-        let before = &seen.acted()?.before.stable.siblings.versions;
-        (versions.len() >= MANY && before.len() < MANY).then(|| about(node, versions))
-    }),
-    Fact::milestone(
-        "all-written",
-        "Writing ends after {writes} writes. Versions left at node {node}: {count}.",
-        |seen| {
-            let is_over = seen.ids().all(|id| seen.disk(id).is_some_and(|disk| disk.left == 0));
-            if seen.params().count(WRITES) == 0 || !is_over || seen.messages().next().is_some() {
-                return None;
-            }
-            let server = NodeId(0);
-            let count = seen.disk(server)?.siblings.versions.len();
-            let about = Bindings::node(server).with("count", count);
-            Some(about.with("writes", seen.ghost().count()))
-        },
-    ),
-];
-
 /// As many versions as fit beside a node on the stage.
 const FEW: usize = 4;
-/// As many versions as nobody wants to choose from.
-const MANY: usize = 8;
-
-/// The server whose versions this step changed, and those that it has now.
-fn taken_in<'a>(seen: &Seen<'a>) -> Option<(NodeId, &'a [Version])> {
-    let Acted { node, before, after } = seen.acted()?;
-    let is_new = before.stable.siblings != after.stable.siblings && is_server(node);
-    is_new.then_some((node, after.stable.siblings.versions.as_slice()))
-}
-
-fn about(node: NodeId, versions: &[Version]) -> Bindings {
-    Bindings::node(node).with("count", versions.len()).with("values", values(versions))
-}
 
 /// A row for each node: at a server what stands side by side, at a client what it saw last.
 fn versions(cluster: &Cluster<'_, Store>) -> Ledger {

@@ -1,9 +1,9 @@
 //! The versions that stand side by side at each server. Those that should have gone are marked.
 
-use super::writes::Writes;
-use super::{SERVERS, Store};
 use crate::common::scene::{hue, latest, put_filled};
 use crate::common::text::several;
+use crate::vector_clocks::siblings::spec::writes::Writes;
+use crate::vector_clocks::siblings::{SERVERS, Store};
 use engine::sim::scene::{Fill, Piece, Scene};
 use engine::sim::{Cluster, NodeId};
 

@@ -1,7 +1,7 @@
 //! What each author had read before writing. No node knows this of the others: the promised
 //! orders are checked against it.
 
-use super::{Broadcast, Post, PostId, Stable};
+use crate::vector_clocks::broadcast::{Broadcast, Post, PostId, Stable};
 use engine::sim::sorted::{SortedMap, SortedSet};
 use engine::sim::{Broken, Cluster, NodeId, Transition};
 
