@@ -92,7 +92,7 @@ pub struct Line {
 /// A function of the program, as it stands in the source.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub struct Function {
-    /// The file: `crates/topics/src/leader_election/raft/election.rs`.
+    /// The file: `crates/topics/src/leader_election/raft/rules/election.rs`.
     pub file: String,
     /// Its first line in that file, from 1.
     pub line: u32,

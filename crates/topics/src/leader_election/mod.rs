@@ -6,8 +6,9 @@ pub mod raft;
 pub mod ring;
 mod textbook_bully;
 
-use super::{Entry, Topic, Workload};
+use crate::{Entry, Topic, Workload};
 use engine::sim::{Conditions, Erased, ExhibitKind, Latency};
+use raft::export;
 
 /// A quiet network whose latencies stay well within the default time limits.
 const QUIET: Conditions = Conditions::faultless(Latency::Uniform(20_000, 40_000));
@@ -29,7 +30,7 @@ pub const TOPIC: Topic = Topic {
             source: "Ongaro & Ousterhout, In Search of an Understandable Consensus Algorithm, extended version, 2014",
             summary: "A majority elects a leader for a term, and only what a majority has in its logs is committed.",
             algorithm: &RAFT,
-            workload: Some(Workload::Clients(&raft::export::CLIENTS)),
+            workload: Some(Workload::Clients(&export::CLIENTS)),
             nodes: (1, 5, 9),
             network: QUIET,
         },

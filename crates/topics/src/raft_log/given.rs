@@ -6,10 +6,10 @@
 
 use super::rules::{contact, server};
 use super::{Cx, NODES_MAX, This, params};
-use crate::leader_election::raft::invariants::mismatch;
 use crate::leader_election::raft::log::Entry;
 use crate::leader_election::raft::members::Members;
 use crate::leader_election::raft::params::HEARTBEAT;
+use crate::leader_election::raft::spec::invariants::mismatch;
 use crate::leader_election::raft::state::{Leadership, Stable, Standing};
 use crate::leader_election::raft::{Log, Op, Server, Term, Timer};
 use engine::sim::{CommandId, NodeId, Outcome};

@@ -21,7 +21,7 @@ mod rules {
 mod show;
 mod spec;
 
-use crate::leader_election::raft::invariants::Ghost;
+use crate::leader_election::raft::spec::invariants::Ghost;
 use crate::leader_election::raft::state::{Stable, Volatile};
 use crate::leader_election::raft::{self, Raft, RunsRaft, Timer};
 use crate::{Entry, Topic};

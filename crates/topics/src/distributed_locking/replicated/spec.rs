@@ -9,7 +9,7 @@ use crate::distributed_locking::job::{Job, Phase, RETRY, TTL};
 use crate::distributed_locking::protocol::Locked;
 use crate::distributed_locking::spec::{self, WORK_BEGINS, facts, fixed_times, work_begins};
 use crate::joined;
-use crate::leader_election::raft::promises::why_leaderless;
+use crate::leader_election::raft::spec::why_leaderless;
 use engine::sim::{
     Assumption, Bindings, Broken, Choice, Cluster, Fact, Invariant, Liveness, NodeId, Observation,
     Timers as _, World,

@@ -1,7 +1,7 @@
 //! The Bully algorithm (Garcia-Molina, "Elections in a Distributed Computing System", IEEE ToC
 //! C-31(1), 1982, §III): the highest node that is up becomes coordinator, by halting all below it.
 //!
-//! The procedures of the paper's appendix are in `procedures`, under their names; what the page
+//! The procedures of the paper's appendix are in `rules`, under their names; what the page
 //! shows is in `show`. The paper's remote calls are a message and its answer here, with the time
 //! limit T. It asks higher nodes one by one; here all at once, since the first answer ends the
 //! question.
@@ -12,16 +12,14 @@
 //!                 NewCoordinator, Ready ─▶ all that were halted
 //! ```
 
-mod free_play;
-mod procedures;
-mod promises;
-mod scene;
+mod params;
+mod rules;
 mod show;
+mod spec;
 
-use engine::sim::tuning::SIZE;
 use engine::sim::{
-    CommandId, Commands, Context, Env, Node, NodeId, ParamSpec, Protocol, Request, Timers, Tuning,
-    params,
+    CommandId, Commands, Context, Env, MessageKind, Messages, Node, NodeId, ParamSpec, Protocol,
+    Request, Timers, Tone,
 };
 
 /// The protocol. Nodes are ranked by their numbers.
@@ -132,6 +130,87 @@ pub enum Message {
     },
 }
 
+const ARE_YOU_THERE: MessageKind = MessageKind::request(
+    "AreYouThere",
+    "ELN",
+    Tone::Candidate,
+    "Is the node up? An election asks all higher nodes. Textbooks call it Election.",
+);
+const ARE_YOU_NORMAL: MessageKind = MessageKind::request(
+    "AreYouNormal",
+    "CHK",
+    Tone::Neutral,
+    "The coordinator's regular check, which also shows that it is alive.",
+);
+const HALT: MessageKind = MessageKind::request(
+    "Halt",
+    "HLT",
+    Tone::Bad,
+    "A higher node takes over: stop what you are doing.",
+);
+const NEW_COORDINATOR: MessageKind = MessageKind::request(
+    "NewCoordinator",
+    "NEW",
+    Tone::Leader,
+    "The sender is the coordinator. Textbooks call it Coordinator, or Victory.",
+);
+const READY: MessageKind = MessageKind::request(
+    "Ready",
+    "RDY",
+    Tone::Good,
+    "The coordinator hands out the task, and work may begin.",
+);
+const ANSWER: MessageKind = MessageKind::reply(
+    "Answer",
+    "OK",
+    Tone::Follower,
+    "The call was carried out. Textbooks call it OK.",
+);
+
+impl Messages for Message {
+    const KINDS: &'static [MessageKind] =
+        &[ARE_YOU_THERE, ARE_YOU_NORMAL, HALT, NEW_COORDINATOR, READY, ANSWER];
+
+    fn kind(&self) -> &'static MessageKind {
+        match self {
+            Message::Call { call: Call::AreYouThere, .. } => &ARE_YOU_THERE,
+            Message::Call { call: Call::AreYouNormal, .. } => &ARE_YOU_NORMAL,
+            Message::Call { call: Call::Halt, .. } => &HALT,
+            Message::Call { call: Call::NewCoordinator, .. } => &NEW_COORDINATOR,
+            Message::Call { call: Call::Ready(_), .. } => &READY,
+            Message::Answer { .. } => &ANSWER,
+        }
+    }
+    fn describe(&self) -> String {
+        let words = match self {
+            Message::Call { call: Call::Ready((by, number)), .. } => {
+                return format!("Ready: work on task {number} of coordinator {by}");
+            }
+            Message::Call { call: Call::AreYouThere, .. } => "AreYouThere: are you up?",
+            Message::Call { call: Call::AreYouNormal, .. } => {
+                "AreYouNormal: I am the coordinator; are you working?"
+            }
+            Message::Call { call: Call::Halt, .. } => "Halt: I take over, stop what you are doing",
+            Message::Call { call: Call::NewCoordinator, .. } => "NewCoordinator: follow me",
+            Message::Answer { yes: true, .. } => "Answer: yes",
+            Message::Answer { yes: false, .. } => "Answer: no, I am not working",
+        };
+        words.to_owned()
+    }
+    fn label(&self) -> String {
+        let words = match self {
+            Message::Call { call: Call::Ready(_), .. } => "Get to work",
+            Message::Call { call: Call::AreYouThere, .. } => "Are you there?",
+            Message::Call { call: Call::AreYouNormal, .. } => "Still working?",
+            Message::Call { call: Call::Halt, .. } => "Halt",
+            Message::Call { call: Call::NewCoordinator, .. } => "Follow me",
+            Message::Answer { yes: true, .. } => "Yes",
+            Message::Answer { yes: false, .. } => "No",
+        };
+        words.to_owned()
+    }
+}
+
 /// What nodes wait for.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Timers)]
 pub enum Timer {
@@ -188,42 +267,6 @@ impl Commands for Command {
     }
 }
 
-/// The paper's assertion 1: what all of its rules are for.
-const ONE_COORDINATOR: &str = "one-coordinator";
-
-params! {
-    /// A node that has not answered within this time counts as down. The algorithm is correct only
-    /// if no answer ever takes longer.
-    CALL_LIMIT = call_limit_ms("Call timeout (T)"): 20..=5_000 ms, default 100;
-
-    /// How often the coordinator asks all nodes whether they are working normally.
-    CHECK = check_ms("Time between checks"): 100..=5_000 ms, default 300;
-
-    /// A node that has not heard from its coordinator for this long asks whether it is up.
-    SILENCE = silence_ms("Coordinator timeout"): 200..=10_000 ms, default 800;
-
-    /// A node takes over only if no higher node answers. Without this rule a lower node takes over
-    /// while the coordinator is alive.
-    ASK_HIGHER = ask_higher("Ask higher nodes first"): rule protects ONE_COORDINATOR;
-
-    /// No node still works under the old coordinator when the new one begins. Without this rule you
-    /// get the shorter algorithm from textbooks, in which nodes follow different coordinators until
-    /// the news has reached them all.
-    HALT_FIRST = halt_first("Halt lower nodes before taking over"): rule protects ONE_COORDINATOR;
-
-    /// A rival is halted before any node that it might still win over. Without this rule all are
-    /// halted at once, and a fast rival can slip in between.
-    HALT_IN_ORDER = halt_in_order("Halt one by one, from the highest down"):
-        rule protects ONE_COORDINATOR;
-
-    /// A late NewCoordinator from a rival that has since been halted is ignored. Without this rule
-    /// the node follows that rival.
-    REMEMBER_HALTER = remember_halter("Follow only the node that halted last"):
-        rule protects ONE_COORDINATOR;
-}
-
-const TUNING: Tuning = Tuning::new(&[SIZE, "call_limit_ms", "check_ms", "silence_ms"]);
-
 impl Protocol for Bully {
     type Stable = Stable;
     type Volatile = Volatile;
@@ -232,13 +275,13 @@ impl Protocol for Bully {
     type Command = Command;
     type Ghost = ();
 
-    const PARAMS: &'static [ParamSpec] = PARAMS;
+    const PARAMS: &'static [ParamSpec] = params::PARAMS;
 
     fn blank_disk(_: &Env<'_>) -> Stable {
         Stable::default()
     }
     fn on_start(stable: &mut Stable, cx: &mut Context<'_, Self>) -> Volatile {
-        procedures::recovery(stable, cx)
+        rules::recovery(stable, cx)
     }
     fn on_message(
         node: &mut Node<'_, Self>,
@@ -247,17 +290,15 @@ impl Protocol for Bully {
         cx: &mut Context<'_, Self>,
     ) {
         match message {
-            Message::Call { round, call } => procedures::handle_call(node, from, *round, *call, cx),
-            Message::Answer { round, yes } => {
-                procedures::handle_answer(node, from, *round, *yes, cx)
-            }
+            Message::Call { round, call } => rules::handle_call(node, from, *round, *call, cx),
+            Message::Answer { round, yes } => rules::handle_answer(node, from, *round, *yes, cx),
         }
     }
     fn on_timer(node: &mut Node<'_, Self>, timer: Timer, cx: &mut Context<'_, Self>) {
         match timer {
-            Timer::CallLimit => procedures::on_time_limit(node, cx),
-            Timer::Silence => procedures::timeout(node, cx),
-            Timer::Check => procedures::check(node, cx),
+            Timer::CallLimit => rules::on_time_limit(node, cx),
+            Timer::Silence => rules::timeout(node, cx),
+            Timer::Check => rules::check(node, cx),
         }
     }
     fn on_command(
@@ -266,7 +307,7 @@ impl Protocol for Bully {
         command: &Command,
         cx: &mut Context<'_, Self>,
     ) {
-        procedures::handle_command(node, id, *command, cx);
+        rules::handle_command(node, id, *command, cx);
     }
 }
 

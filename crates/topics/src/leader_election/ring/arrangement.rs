@@ -1,6 +1,6 @@
 //! How the processes' numbers lie on the ring, and what an election on it costs. Arithmetic only.
 
-use super::{ARRANGEMENT, PERMUTATION};
+use super::params::{ARRANGEMENT, PERMUTATION};
 use engine::sim::Params;
 
 /// The number of the process at `place`, from 1 to `nodes`. Every value of the params is an

@@ -12,21 +12,17 @@
 //! ```
 
 mod arrangement;
-mod free_play;
-mod promises;
+mod params;
 mod rules;
-mod scene;
 mod show;
-mod tokens;
+mod spec;
 
-use crate::common::fit::refuse_if;
 pub use arrangement::number_of;
-use engine::sim::tuning::{Changed, SIZE, Settings};
 use engine::sim::{
-    CommandId, Commands, Context, Env, Node, NodeId, ParamSpec, Protocol, Request, TimerInfo,
-    Timers, Tuning, params,
+    CommandId, Commands, Context, Env, MessageKind, Messages, Node, NodeId, ParamSpec, Protocol,
+    Request, TimerInfo, Timers, Tone,
 };
-use tokens::Tokens;
+use spec::tokens::Tokens;
 
 /// The protocol. Node i sends to node i + 1, the last to node 0.
 pub struct Ring;
@@ -67,6 +63,60 @@ pub enum Message {
     Token(Token),
     /// Back to the sender.
     Ack(Token),
+}
+
+const ELECTION: MessageKind = MessageKind::request(
+    "Election",
+    "ELN",
+    Tone::Candidate,
+    "A candidate's number on its way around the ring.",
+);
+const ELECTED: MessageKind = MessageKind::request(
+    "Elected",
+    "WON",
+    Tone::Leader,
+    "The number of the elected process, sent once around the ring.",
+);
+const ACK: MessageKind = MessageKind::reply(
+    "Ack",
+    "ACK",
+    Tone::Neutral,
+    "Not in the paper: the successor is alive. Sent only if dead successors are skipped.",
+);
+
+impl Messages for Message {
+    const KINDS: &'static [MessageKind] = &[ELECTION, ELECTED, ACK];
+
+    fn kind(&self) -> &'static MessageKind {
+        match self {
+            Message::Token(Token::Election(_)) => &ELECTION,
+            Message::Token(Token::Elected(_)) => &ELECTED,
+            Message::Ack(_) => &ACK,
+        }
+    }
+    fn describe(&self) -> String {
+        match self {
+            Message::Token(Token::Election(number)) => {
+                format!("Election {number}: is anyone larger than {number}?")
+            }
+            Message::Token(Token::Elected(number)) => {
+                format!("Elected {number}: process {number} leads")
+            }
+            Message::Ack(Token::Election(number)) => {
+                format!("Ack: election token {number} has arrived")
+            }
+            Message::Ack(Token::Elected(number)) => {
+                format!("Ack: the news of {number} has arrived")
+            }
+        }
+    }
+    fn label(&self) -> String {
+        match self {
+            Self::Token(Token::Election(number)) => format!("Elect #{number}?"),
+            Self::Token(Token::Elected(number)) => format!("#{number} has won"),
+            Self::Ack(_) => "Got it".to_owned(),
+        }
+    }
 }
 
 /// What nodes wait for.
@@ -135,55 +185,6 @@ impl Commands for Command {
     }
 }
 
-/// 12! − 1: a number for each arrangement of the largest ring.
-const PERMUTATION_MAX: i64 = 479_001_599;
-
-params! {
-    /// The order of the processes' numbers, in the direction that messages travel. The order
-    /// decides how many messages an election takes.
-    ARRANGEMENT = arrangement("Numbers along the ring"):
-        choice ["rising (best case)", "falling (worst case)", "shuffled"], default "shuffled";
-
-    /// Which of the n! arrangements to use, if the numbers are shuffled.
-    PERMUTATION = permutation("Shuffle"): 0..=PERMUTATION_MAX, default 1_979;
-
-    /// The processes that start an election on their own. You can tell any of them to start at any
-    /// time.
-    INITIATORS = initiators("Who starts"): choice ["all at once", "node 0", "nobody"];
-
-    /// How long an initiator waits after booting before it starts an election.
-    BEGIN = begin_ms("Start after"): 0..=5_000 ms, step 50, default 200;
-
-    /// A candidate's number stops at the first process with a larger one. Without this rule every
-    /// number comes home, and every candidate thinks it is the leader.
-    SWALLOW = swallow("Swallow smaller numbers"): rule protects "largest-elected";
-
-    /// Not in the paper, whose ring never breaks: a message that gets no acknowledgement is sent to
-    /// the node after next. A slow or unreachable node is skipped like a dead one, so a partition
-    /// elects two leaders. The number of a candidate that crashed may circle forever.
-    SKIP_DEAD = skip_dead("Skip dead successors"): toggle;
-
-    /// How long to wait for an acknowledgement, if dead successors are skipped.
-    ACK_LIMIT = ack_limit_ms("Patience with a successor"): 20..=1_000 ms, step 10, default 100;
-}
-
-/// The place of this option of [`ARRANGEMENT`].
-const SHUFFLED: usize = 2;
-
-const TUNING: Tuning = Tuning::new(&[SIZE, "arrangement", "initiators"]).with_fit(fit);
-
-fn fit(settings: &mut Settings, changed: Changed) -> Result<(), String> {
-    let params = &settings.params;
-    refuse_if(
-        changed == Changed::Param(PERMUTATION.index()) && params.choice(ARRANGEMENT) != SHUFFLED,
-        "The numbers are in order. Choose “shuffled” first.",
-    )?;
-    refuse_if(
-        changed == Changed::Param(ACK_LIMIT.index()) && !params.on(SKIP_DEAD),
-        "Nobody waits for a successor. Turn on “Skip dead successors” first.",
-    )
-}
-
 impl Protocol for Ring {
     type Stable = Stable;
     type Volatile = Volatile;
@@ -192,7 +193,7 @@ impl Protocol for Ring {
     type Command = Command;
     type Ghost = Tokens;
 
-    const PARAMS: &'static [ParamSpec] = PARAMS;
+    const PARAMS: &'static [ParamSpec] = params::PARAMS;
 
     fn blank_disk(env: &Env<'_>) -> Stable {
         Stable { number: number_of(env.me.0, env.nodes, env.params) }

@@ -1,8 +1,7 @@
 //! The rules of Chang and Roberts, one function each, and the extra that skips dead successors.
 
-use super::{
-    ACK_LIMIT, BEGIN, Command, INITIATORS, Message, Ring, SKIP_DEAD, SWALLOW, Timer, Token,
-};
+use super::params::{ACK_LIMIT, BEGIN, INITIATORS, SKIP_DEAD, SWALLOW};
+use super::{Command, Message, Ring, Timer, Token};
 use engine::sim::{CommandId, Context, Node, NodeId, Outcome};
 
 type Cx<'a> = Context<'a, Ring>;

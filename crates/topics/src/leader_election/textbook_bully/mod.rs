@@ -10,16 +10,13 @@
 //!   Coordinator ─▶ all lower nodes
 //! ```
 
-mod free_play;
-mod promises;
+mod params;
 mod rules;
-mod scene;
 mod show;
+mod spec;
 
-use engine::sim::tuning::SIZE;
 use engine::sim::{
-    CommandId, Commands, Context, Env, Messages, Node, NodeId, ParamSpec, Protocol, Request,
-    Timers, Tuning, params,
+    CommandId, Commands, Context, Env, Messages, Node, NodeId, ParamSpec, Protocol, Request, Timers,
 };
 
 /// The protocol. Nodes are ranked by their numbers, and keep nothing on disk.
@@ -121,26 +118,6 @@ impl Commands for Command {
     }
 }
 
-const ONE_COORDINATOR: &str = "one-coordinator";
-
-params! {
-    /// A node that gets no OK within this time has won. The algorithm is correct only if no round
-    /// trip ever takes longer.
-    ANSWER = answer_ms("Wait for an OK (T)"): 20..=5_000 ms, default 100;
-
-    /// How often the coordinator tells the lower nodes that it is still running.
-    HEARTBEAT = heartbeat_ms("Heartbeat interval"): 100..=5_000 ms, default 300;
-
-    /// A node that hears from no coordinator for this long starts an election.
-    SILENCE = silence_ms("Coordinator timeout"): 200..=10_000 ms, default 800;
-
-    /// A node takes over only if no higher node answers. Without this rule every node that starts
-    /// an election wins it.
-    ASK_HIGHER = ask_higher("Ask higher nodes first"): rule protects ONE_COORDINATOR;
-}
-
-const TUNING: Tuning = Tuning::new(&[SIZE, "answer_ms", "heartbeat_ms", "silence_ms"]);
-
 impl Protocol for TextbookBully {
     type Stable = ();
     type Volatile = Volatile;
@@ -149,7 +126,7 @@ impl Protocol for TextbookBully {
     type Command = Command;
     type Ghost = ();
 
-    const PARAMS: &'static [ParamSpec] = PARAMS;
+    const PARAMS: &'static [ParamSpec] = params::PARAMS;
 
     fn blank_disk(_: &Env<'_>) {}
 

@@ -1,8 +1,7 @@
 //! The rules, one function each. Knows no screen.
 
-use super::{
-    ANSWER, ASK_HIGHER, Command, HEARTBEAT, Message, Phase, SILENCE, TextbookBully, Timer, Volatile,
-};
+use super::params::{ANSWER, ASK_HIGHER, HEARTBEAT, SILENCE};
+use super::{Command, Message, Phase, TextbookBully, Timer, Volatile};
 use engine::sim::{CommandId, Context, NodeId, Outcome};
 
 type Cx<'a> = Context<'a, TextbookBully>;

@@ -3,8 +3,9 @@
 use super::{contact, membership};
 use crate::leader_election::raft::members::Members;
 use crate::leader_election::raft::message::Message as RaftMessage;
+use crate::leader_election::raft::rules::{self, replication};
 use crate::leader_election::raft::state::{Stable, Standing, Volatile};
-use crate::leader_election::raft::{self, Index, Log, Raft, Server, Timer, replication};
+use crate::leader_election::raft::{self, Index, Log, Raft, Server, Timer};
 use crate::raft_log::configuration::Configuration;
 use crate::raft_log::message::Message;
 use crate::raft_log::params::{self, PREVIOUS_TERM_CHECKED};
@@ -56,7 +57,7 @@ pub fn handle_message(node: &mut This<'_>, from: NodeId, message: &RaftMessage, 
     let misread = check_previous_term(&node.stable.log, message, cx);
     let message = misread.as_ref().unwrap_or(message);
     step(node, members, cx, &|server, cx| {
-        raft::handle_message(server, from, message, cx);
+        rules::handle_message(server, from, message, cx);
         contact::note_message(server, from, message);
     });
 }
@@ -88,7 +89,7 @@ pub fn handle_timer(node: &mut This<'_>, timer: Timer, cx: &mut Cx<'_>) {
     if timer == Timer::Election && membership::stays_out(node, latest, cx) {
         return;
     }
-    step(node, latest.members, cx, &|server, cx| raft::handle_timer(server, timer, cx));
+    step(node, latest.members, cx, &|server, cx| rules::handle_timer(server, timer, cx));
 }
 
 /// Appends a client's entry. It holds the leader's number, so that the entries of two leaders differ.

@@ -3,11 +3,11 @@
 
 use crate::common::absence::absent;
 use crate::common::quorum::majority;
-use crate::leader_election::raft::free_play::{
+use crate::leader_election::raft::message::range;
+use crate::leader_election::raft::show::free_play::{
     disrupter, elected, is_stuck, leader, of_leadership,
 };
-use crate::leader_election::raft::invariants::Ghost;
-use crate::leader_election::raft::message::range;
+use crate::leader_election::raft::spec::invariants::Ghost;
 use crate::leader_election::raft::{Index, Log};
 use crate::raft_log::RaftLog;
 use crate::raft_log::configuration::Configuration;

@@ -2,11 +2,11 @@
 
 use super::{entry_in_words, has_outsiders, knobs, shown};
 use crate::leader_election::raft::Index;
-use crate::leader_election::raft::invariants::{Ghost, mismatch};
 use crate::leader_election::raft::log::Entry;
-use crate::leader_election::raft::scene::{legend, piece_id};
+use crate::leader_election::raft::show::scene::{legend, piece_id};
+use crate::leader_election::raft::show::tone;
+use crate::leader_election::raft::spec::invariants::{Ghost, mismatch};
 use crate::leader_election::raft::state::{Stable, Standing, Volatile};
-use crate::leader_election::raft::view::tone;
 use crate::raft_log::RaftLog;
 use crate::raft_log::configuration::in_words;
 use crate::raft_log::spec::members_of;

@@ -2,12 +2,12 @@
 
 use super::members_of;
 use crate::common::roles;
-use crate::leader_election::raft::facts::{
+use crate::leader_election::raft::message::{Appended, Message, Verdict};
+use crate::leader_election::raft::spec::facts::{
     about_entry, about_leader, election_started, entry_appended, entry_committed, entry_deleted,
     in_its_term, leader_elected, leader_lost_quorum, memory, stepped_down, vote_sent,
     was_committed,
 };
-use crate::leader_election::raft::message::{Appended, Message, Verdict};
 use crate::leader_election::raft::state::Volatile;
 use crate::leader_election::raft::{Index, Term};
 use crate::raft_log::RaftLog;

@@ -10,9 +10,7 @@ use crate::common::sources::{FIXED_SETTING, PLAYGROUND_LIMIT};
 use crate::common::timing::TIMERS_FIT;
 use crate::leader_election::raft::Log;
 use crate::leader_election::raft::members::Members;
-use crate::leader_election::raft::promises::{
-    bad_timing, leader_is_done, why_leaderless, within_us,
-};
+use crate::leader_election::raft::spec::{bad_timing, leader_is_done, why_leaderless, within_us};
 use engine::sim::{
     Assumption, Choice, Cluster, Commands, Liveness, NodeId, Operation, Outcome, Status, Step,
     World,

@@ -6,7 +6,7 @@ use super::claim::{Answer, Buyer};
 use super::{SeatSale, params};
 use crate::common::reach::why_no_quorum;
 use crate::common::timing::{PROMPT, is_prompt};
-use crate::leader_election::raft::promises::why_leaderless;
+use crate::leader_election::raft::spec::why_leaderless;
 use engine::sim::{Assumption, Broken, Cluster, Invariant, Liveness, NodeId, Transition, World};
 
 const DECIDED: &str = "claims-decided";

@@ -8,7 +8,7 @@ use super::{SERVERS, Store};
 use crate::common::quorum::majority;
 use crate::common::reach::{can_ask, why_no_quorum};
 use crate::common::timing::{PROMPT, is_prompt};
-use crate::leader_election::raft::promises::why_leaderless;
+use crate::leader_election::raft::spec::why_leaderless;
 use engine::sim::{Assumption, Invariant, Liveness, Params, World};
 
 const READS: &str = "Ongaro 2014, section 6.4";
