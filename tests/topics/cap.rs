@@ -3,7 +3,7 @@
 
 use crate::kit::{Played, Run, Search, ask, crash, heal, partition, restart, run, set, wipe};
 use faultline::sim::{Exhibit, Outcome, Standing};
-use faultline::topics::quorum::intersect;
+use faultline::topics::common::quorum::intersect;
 
 /// Where a promise stands, in words: the reason if it is off or stuck, and whether harm followed.
 pub fn standing(run: &Played, promise: &str) -> String {

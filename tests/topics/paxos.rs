@@ -6,7 +6,7 @@ pub mod promised;
 use crate::kit::played::bound;
 use crate::kit::{Run, crash, run};
 use faultline::check::explorer::Pruning;
-use faultline::topics::quorum::intersect;
+use faultline::topics::common::quorum::intersect;
 
 fn steps(run: &Run, timeouts: u8, crashes: u8) -> Option<usize> {
     let search = run.search().invariant("one-value").fires(timeouts).crashes(crashes);

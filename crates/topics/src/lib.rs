@@ -53,32 +53,6 @@ use engine::sim::{Algorithm, Conditions, ENGINE_VERSION, ExhibitKind};
 pub use run_history::{Clients, Object, Workload, exhibited_history, for_judge};
 use std::fmt;
 
-// Other names of the same modules, which programs may use.
-#[doc(hidden)]
-pub use byzantine_faults as byzantine;
-#[doc(hidden)]
-pub use cap_theorem as cap;
-#[doc(hidden)]
-pub use clock_synchronization as clocks;
-#[doc(hidden)]
-pub use common::quorum;
-#[doc(hidden)]
-pub use consistency_models as consistency;
-#[doc(hidden)]
-pub use distributed_locking as locking;
-#[doc(hidden)]
-pub use distributed_snapshots as snapshots;
-#[doc(hidden)]
-pub use distributed_transactions as transactions;
-#[doc(hidden)]
-pub use eight_fallacies as fallacies;
-#[doc(hidden)]
-pub use flp_impossibility as flp;
-#[doc(hidden)]
-pub use queueing_theory as queueing;
-#[doc(hidden)]
-pub use the_order_that_got_lost as web_shop;
-
 /// Topics from this number on belong to pages without a number: outages and deep dives.
 pub const FIRST_UNNUMBERED: u8 = 101;
 
