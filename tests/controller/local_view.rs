@@ -208,5 +208,5 @@ fn no_field_on_record_is_shown_under_a_symbol_or_with_a_value_in_code() {
             raw.push(line);
         }
     }
-    assert!(raw.is_empty(), "these need a line in plain_names.rs:\n{}", raw.join("\n"));
+    assert!(raw.is_empty(), "these need plain words in PLAIN_NAMES:\n{}", raw.join("\n"));
 }

@@ -1,4 +1,4 @@
-//! An algorithm's events change only with a declaration in `crates/topics/src/revisions.rs`.
+//! An algorithm's events change only with a new `Protocol::EVENTS_VERSION`.
 //!
 //! `tests/golden/events.txt` has a line for each algorithm and setting. Writing it replaces a line
 //! only if the algorithm's declared version is another, so it cannot hide a change.
@@ -77,7 +77,7 @@ fn lines(topic: &Topic, entry: &Entry, golden: &str) -> Result<Vec<String>, Stri
         if recorded.is_some_and(|(_, then)| then != now) {
             return Err(format!(
                 "The events of {id} changed ({}). If that is meant, raise the revision of lesson {} \
-                 to {} and write (\"{id}\", {}) in crates/topics/src/revisions.rs.",
+                 to {} and set the algorithm's EVENTS_VERSION to {}.",
                 setting.name,
                 topic.number,
                 topic.revision + 1,
@@ -111,15 +111,14 @@ fn every_change_of_events_is_declared() {
 }
 
 #[test]
-fn another_algorithm_under_the_same_name_is_an_undeclared_change() {
+fn other_events_under_the_same_version_are_an_undeclared_change() {
     let topic = &faultline::topics::leader_election::TOPIC;
     let (_, bully) = topic.by_id("bully").unwrap();
-    let (_, ring) = topic.by_id("ring").unwrap();
     let golden = lines(topic, bully, "").unwrap().join("\n");
     assert!(lines(topic, bully, &golden).is_ok());
-    let changed = Entry { algorithm: ring.algorithm, ..*bully };
-    let says = lines(topic, &changed, &golden).unwrap_err();
-    assert!(says.contains(&format!("(\"bully\", {})", topic.version() + 1)), "{says}");
+    let other_events = String::from_iter(golden.lines().map(|line| format!("{line}0\n")));
+    let says = lines(topic, bully, &other_events).unwrap_err();
+    assert!(says.contains(&format!("EVENTS_VERSION to {}.", topic.version() + 1)), "{says}");
 }
 
 #[test]

@@ -35,14 +35,12 @@ pub mod github_2018;
 pub mod gossip;
 pub mod leader_election;
 pub mod paxos;
-mod plain_names;
 pub mod queueing_theory;
 pub mod raft_log;
 mod raft_seat;
 pub mod raft_store;
 pub mod rate_limiting;
 pub mod replication;
-mod revisions;
 mod run_history;
 pub mod s3_2008;
 pub mod the_order_that_got_lost;
@@ -150,6 +148,18 @@ catalogue!(list);
 #[cfg(not(test))]
 pub fn topic(number: u8) -> Option<&'static Topic> {
     TOPICS.iter().find(|topic| topic.number == number)
+}
+
+impl Entry {
+    /// The [version](Topic::version) that last changed this algorithm's events; 0 if none did.
+    pub fn events_version(&self) -> u16 {
+        self.algorithm.events_version()
+    }
+    /// What a node's own view calls the field of this name; `None` if it leaves the field out.
+    pub fn plain_name(&self, field: &'static str) -> Option<&'static str> {
+        let listed = self.algorithm.plain_names().iter().find(|(name, _)| *name == field);
+        listed.map_or(Some(field), |(_, words)| *words)
+    }
 }
 
 impl PartialEq for Topic {

@@ -76,6 +76,14 @@ pub struct InvariantInfo {
 pub trait Algorithm: Sync {
     /// The declared params.
     fn params(&self) -> &'static [ParamSpec];
+    /// The version of its topic that last changed its events; 0 if none did.
+    fn events_version(&self) -> u16 {
+        0
+    }
+    /// What a node's own view calls the fields whose names are not plain.
+    fn plain_names(&self) -> &'static [super::PlainName] {
+        &[]
+    }
     /// The declared commands.
     fn commands(&self) -> Vec<CommandSpec>;
     /// The texts to choose from for the command argument of this name; empty if it takes any.

@@ -92,6 +92,8 @@ pub trait Observe: Protocol {
     fn mark(_seen: &Observation<'_, Self>) -> Option<EventMark> {
         None
     }
+    /// What a node's own view calls the fields of [`view`](Self::view) whose names are not plain.
+    const PLAIN_NAMES: &'static [super::PlainName] = &[];
     /// A node's full state, for display. Its memory is `None` while it is down.
     fn view(cluster: &Cluster<'_, Self>, node: NodeId) -> NodeView;
     /// How much room the first exhibit gets.

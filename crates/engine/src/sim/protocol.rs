@@ -171,6 +171,9 @@ pub trait Protocol: Sized + 'static {
 
     /// Params in the order of their indices. Append only: links name them by index.
     const PARAMS: &'static [ParamSpec];
+    /// The version of its topic that last changed its events; 0 if none did. A link recorded with an
+    /// earlier version may go differently.
+    const EVENTS_VERSION: u16 = 0;
     /// How far a run may be fast-forwarded, for exhibits that show averages.
     const FAST_FORWARD: Option<FastForward> = None;
 

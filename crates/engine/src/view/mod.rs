@@ -36,7 +36,7 @@ pub use kinds::{MessageKind, TimerInfo};
 pub use layout::{Layout, Shape};
 pub use ledger::{Cell, Ledger, LedgerRow};
 pub use machine::{Machine, MachineState, Place};
-pub use node::{Field, NodeView, Role, RoleKind};
+pub use node::{Field, NodeView, PlainName, Role, RoleKind};
 pub use ring::{Ring, RingKey, RingOwner, RingPlace};
 pub use series::{Curve, Drawn, Guide, GuideKind, Point, Scale, Series};
 pub use tone::Tone;

@@ -92,6 +92,10 @@ pub struct Field {
     pub help: &'static str,
 }
 
+/// A field's name, and its plain words: `("currentTerm", Some("term"))`. `None` leaves the field out of
+/// the node's own view: the picture draws it, or it is only bookkeeping.
+pub type PlainName = (&'static str, Option<&'static str>);
+
 /// A node as the stage and the inspector show it beside its role. A node that is down has only the
 /// fields that are on its disk.
 ///

@@ -37,6 +37,8 @@ pub trait Lock: Sized + 'static {
 
     /// They begin with [`job::PARAMS`], or with [`super::token_params::PARAMS`].
     const PARAMS: &'static [ParamSpec];
+    /// See [`Protocol::EVENTS_VERSION`].
+    const EVENTS_VERSION: u16;
     /// Whether it hands out tokens, by which the storage can refuse a late client.
     const TOKENS: bool;
     /// Whether a client times its lock on the monotonic clock, and not by the time of day.
@@ -200,6 +202,7 @@ impl<L: Lock> Protocol for Locked<L> {
     type Ghost = Ghost<L::Ghost>;
 
     const PARAMS: &'static [ParamSpec] = L::PARAMS;
+    const EVENTS_VERSION: u16 = L::EVENTS_VERSION;
 
     fn blank_disk(env: &Env<'_>) -> Self::Stable {
         match env.me.cmp(&storage_at::<L>(env.nodes)) {

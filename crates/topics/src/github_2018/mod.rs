@@ -168,6 +168,7 @@ impl Protocol for Failover {
     type Ghost = spec::Ghost;
 
     const PARAMS: &'static [ParamSpec] = params::PARAMS;
+    const EVENTS_VERSION: u16 = 4;
 
     fn blank_disk(env: &Env<'_>) -> Stable {
         let log = if DATABASES.contains(&env.me) { Log::backup() } else { Log::default() };

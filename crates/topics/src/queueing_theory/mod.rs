@@ -82,6 +82,7 @@ impl Protocol for Queueing {
     type Ghost = watch::Watch;
 
     const PARAMS: &'static [ParamSpec] = params::PARAMS;
+    const EVENTS_VERSION: u16 = 5;
     // An arrival, three messages and a service each.
     const FAST_FORWARD: Option<FastForward> =
         Some(FastForward { what: "a million requests", events: 5_000_000 });

@@ -76,6 +76,7 @@ impl Protocol for RaftLog {
     type Ghost = Ghost;
 
     const PARAMS: &'static [ParamSpec] = params::PARAMS;
+    const EVENTS_VERSION: u16 = 4;
 
     fn may_matter_later(message: &Message, sender: Option<&Volatile>, params: &Params) -> bool {
         Raft::may_matter_later(&message.0, sender, &params::of_raft(params))

@@ -135,6 +135,7 @@ impl Protocol for Store {
     type Ghost = history::Calls;
 
     const PARAMS: &'static [ParamSpec] = params::PARAMS;
+    const EVENTS_VERSION: u16 = 5;
 
     fn blank_disk(env: &Env<'_>) -> Disk {
         if env.me.0 < SERVERS { Disk::Server(ServerDisk::default()) } else { Disk::Client(0) }

@@ -170,6 +170,7 @@ impl Protocol for Shop {
     type Ghost = ();
 
     const PARAMS: &'static [ParamSpec] = params::PARAMS;
+    const EVENTS_VERSION: u16 = 6;
 
     fn blank_disk(_: &Env<'_>) -> Stable {
         Stable::default()

@@ -62,6 +62,12 @@ impl<P: Observe> Algorithm for Erased<P> {
     fn params(&self) -> &'static [ParamSpec] {
         P::PARAMS
     }
+    fn events_version(&self) -> u16 {
+        P::EVENTS_VERSION
+    }
+    fn plain_names(&self) -> &'static [crate::sim::PlainName] {
+        P::PLAIN_NAMES
+    }
     fn commands(&self) -> Vec<CommandSpec> {
         P::Command::COMMANDS.iter().map(|request| request.spec).collect()
     }

@@ -63,6 +63,7 @@ impl Protocol for Bloom {
     type Ghost = Seen;
 
     const PARAMS: &'static [ParamSpec] = params::PARAMS;
+    const EVENTS_VERSION: u16 = 7;
 
     fn blank_disk(_: &Env<'_>) -> Keys {
         Keys::default()

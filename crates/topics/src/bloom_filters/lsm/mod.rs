@@ -164,6 +164,7 @@ impl Protocol for Lsm {
     type Ghost = Seen;
 
     const PARAMS: &'static [ParamSpec] = params::PARAMS;
+    const EVENTS_VERSION: u16 = 8;
 
     fn blank_disk(env: &Env<'_>) -> Stable {
         if env.me == STORE {

@@ -146,6 +146,7 @@ impl Protocol for Oral {
     type Ghost = ();
 
     const PARAMS: &'static [ParamSpec] = params::PARAMS;
+    const EVENTS_VERSION: u16 = 3;
 
     /// A decision is final, and what was heard stays heard.
     fn late_is_gone(_: &Params) -> bool {

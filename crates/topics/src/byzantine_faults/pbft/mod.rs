@@ -199,6 +199,7 @@ impl Protocol for Pbft {
     type Ghost = spec::Ghost;
 
     const PARAMS: &'static [ParamSpec] = params::PARAMS;
+    const EVENTS_VERSION: u16 = 6;
 
     /// Views only rise, and within one a slot only goes from stage to stage.
     fn late_is_gone(_: &Params) -> bool {

@@ -160,6 +160,7 @@ impl Protocol for CacheAside {
     type Ghost = spec::Audit;
 
     const PARAMS: &'static [ParamSpec] = params::PARAMS;
+    const EVENTS_VERSION: u16 = 3;
 
     fn blank_disk(_: &Env<'_>) -> Stable {
         Stable { price: OPENING_PRICE, ..Stable::default() }

@@ -14,8 +14,8 @@ use engine::sim::free_play::FreePlay;
 use engine::sim::scene::{Scene, Staging};
 use engine::sim::{
     Actor, Assumption, Cast, Cluster, EventMark, Exhibit, Fact, Figure, HistoryView, Invariant,
-    Layout, Liveness, NodeId, NodeView, Observe, Params, Role, Room, Tone, Trace, Transition,
-    Tuning, list,
+    Layout, Liveness, NodeId, NodeView, Observe, Params, PlainName, Role, Room, Tone, Trace,
+    Transition, Tuning, list,
 };
 
 /// The share of time for which a machine is down where the reader has not set it, in percent.
@@ -62,6 +62,8 @@ impl Observe for ReplicatedRegister {
             list(values.iter().map(|one| one.value), "nothing")
         )))
     }
+    const PLAIN_NAMES: &'static [PlainName] =
+        &[("x", Some("its copy of x")), ("waiting", Some("open requests")), ("seen", None)];
     fn view(cluster: &Cluster<'_, Self>, id: NodeId) -> NodeView {
         let Some(stable) = cluster.disk(id) else { return NodeView::default() };
         let view = NodeView::new(format!("x = {}", values(&stable.copy)))

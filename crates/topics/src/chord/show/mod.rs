@@ -9,7 +9,8 @@ use crate::common::scene::hue;
 use engine::sim::scene::{Scene, Staging};
 use engine::sim::{
     Actor, Assumption, Cast, Cell, Cluster, Exhibit, Fact, Figure, Invariant, Ledger, LedgerRow,
-    Liveness, NodeId, NodeView, Observe, Params, Role, Tone, Trace, Transition, Tuning, list,
+    Liveness, NodeId, NodeView, Observe, Params, PlainName, Role, Tone, Trace, Transition, Tuning,
+    list,
 };
 
 /// How many nodes the table lists.
@@ -40,6 +41,8 @@ impl Observe for Chord {
             (Some(_), Some(_)) => Role::member("member", "M", Tone::Follower),
         }
     }
+    const PLAIN_NAMES: &'static [PlainName] =
+        &[("id", Some("place on the ring")), ("finger", Some("fingers"))];
     fn view(cluster: &Cluster<'_, Self>, node: NodeId) -> NodeView {
         let Some(routing) = cluster.disk(node) else { return NodeView::default() };
         let id = routing.me.id;

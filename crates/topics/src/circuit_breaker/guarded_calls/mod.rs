@@ -169,6 +169,7 @@ impl Protocol for Calls {
     type Ghost = watch::Watch;
 
     const PARAMS: &'static [ParamSpec] = params::PARAMS;
+    const EVENTS_VERSION: u16 = 8;
 
     /// An answer that comes after the timeout is never looked at. But the observer of a breaker
     /// that opens too early takes note of every step.

@@ -127,6 +127,7 @@ impl Protocol for Chain {
     type Ghost = audit::Audit;
 
     const PARAMS: &'static [ParamSpec] = params::PARAMS;
+    const EVENTS_VERSION: u16 = 9;
 
     /// An answer that comes after the timeout is never looked at.
     fn late_is_gone(_: &Params) -> bool {

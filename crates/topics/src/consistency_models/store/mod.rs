@@ -119,6 +119,7 @@ impl Protocol for Store {
     type Ghost = Observed;
 
     const PARAMS: &'static [ParamSpec] = params::PARAMS;
+    const EVENTS_VERSION: u16 = 4;
 
     fn blank_disk(env: &Env<'_>) -> Stable {
         match env.me.0.checked_sub(REPLICAS) {

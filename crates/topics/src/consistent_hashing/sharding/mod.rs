@@ -47,6 +47,7 @@ impl Protocol for Store {
     type Ghost = Ghost;
 
     const PARAMS: &'static [ParamSpec] = params::PARAMS;
+    const EVENTS_VERSION: u16 = 6;
 
     fn blank_disk(env: &Env<'_>) -> Stable {
         match env.me {

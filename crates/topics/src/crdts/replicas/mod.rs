@@ -95,6 +95,7 @@ impl Protocol for Replicas {
     type Ghost = Past;
 
     const PARAMS: &'static [ParamSpec] = params::PARAMS;
+    const EVENTS_VERSION: u16 = 5;
 
     fn blank_disk(env: &Env<'_>) -> Self::Stable {
         WAYS.map(|_| Replica::new(env.nodes))

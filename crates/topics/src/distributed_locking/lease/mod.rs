@@ -83,6 +83,7 @@ impl Lock for Lease {
     type Ghost = Lending;
 
     const PARAMS: &'static [ParamSpec] = params::PARAMS;
+    const EVENTS_VERSION: u16 = 7;
     const TOKENS: bool = true;
     const MONOTONIC: bool = true;
 

@@ -98,6 +98,7 @@ impl Lock for Redlock {
     type Ghost = deadlines::Deadlines;
 
     const PARAMS: &'static [ParamSpec] = params::PARAMS;
+    const EVENTS_VERSION: u16 = 5;
     const TOKENS: bool = false;
     const MONOTONIC: bool = false;
 

@@ -98,6 +98,7 @@ impl Lock for Replicated {
     type Ghost = ();
 
     const PARAMS: &'static [ParamSpec] = token_params::PARAMS;
+    const EVENTS_VERSION: u16 = 7;
     const TOKENS: bool = true;
     const MONOTONIC: bool = true;
 

@@ -152,6 +152,7 @@ impl Protocol for Bank {
     type Ghost = Cut;
 
     const PARAMS: &'static [ParamSpec] = params::PARAMS;
+    const EVENTS_VERSION: u16 = 4;
 
     fn blank_disk(env: &Env<'_>) -> Account {
         let none = vec![0; usize::from(env.nodes)];

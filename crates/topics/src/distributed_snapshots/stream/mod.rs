@@ -237,6 +237,7 @@ impl Protocol for Stream {
     type Ghost = taken::Taken;
 
     const PARAMS: &'static [ParamSpec] = params::PARAMS;
+    const EVENTS_VERSION: u16 = 4;
 
     fn overtakes(message: &Message, params: &Params) -> bool {
         matches!(message, Message::Barrier { .. }) && !params::is_aligned(params)

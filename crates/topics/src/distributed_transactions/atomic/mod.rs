@@ -117,6 +117,8 @@ pub trait Commit: Sized + 'static {
     const NAME: &'static str;
     /// They begin with [`params::PARAMS`].
     const PARAMS: &'static [ParamSpec];
+    /// See [`Protocol::EVENTS_VERSION`].
+    const EVENTS_VERSION: u16;
     const TUNING: Tuning;
     /// They begin with [`spec::facts`].
     const FACTS: &'static [Fact<Atomic<Self>>];
@@ -268,6 +270,7 @@ impl<C: Commit> Protocol for Atomic<C> {
     type Ghost = Past;
 
     const PARAMS: &'static [ParamSpec] = C::PARAMS;
+    const EVENTS_VERSION: u16 = C::EVENTS_VERSION;
 
     fn may_matter_later(
         message: &C::Message,

@@ -99,6 +99,7 @@ impl Commit for PaxosCommit {
 
     const NAME: &'static str = "Paxos Commit";
     const PARAMS: &'static [ParamSpec] = params::PARAMS;
+    const EVENTS_VERSION: u16 = 6;
     const TUNING: Tuning = params::TUNING;
     const FACTS: &'static [Fact<Atomic<Self>>] = &spec::FACTS;
     const ASSUMPTIONS: &'static [Assumption] = spec::ASSUMPTIONS;

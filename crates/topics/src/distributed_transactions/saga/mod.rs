@@ -151,6 +151,7 @@ impl Protocol for Saga {
     type Ghost = past::Past;
 
     const PARAMS: &'static [ParamSpec] = params::PARAMS;
+    const EVENTS_VERSION: u16 = 6;
 
     fn blank_disk(env: &Env<'_>) -> Stable {
         Stable {

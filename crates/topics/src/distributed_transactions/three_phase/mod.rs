@@ -66,6 +66,7 @@ impl Commit for ThreePhase {
 
     const NAME: &'static str = "Three-phase commit";
     const PARAMS: &'static [ParamSpec] = params::PARAMS;
+    const EVENTS_VERSION: u16 = 6;
     const TUNING: Tuning = params::TUNING;
     const FACTS: &'static [Fact<Atomic<Self>>] = &spec::FACTS;
     const ASSUMPTIONS: &'static [Assumption] = spec::ASSUMPTIONS;

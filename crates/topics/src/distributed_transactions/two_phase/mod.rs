@@ -45,6 +45,7 @@ impl Commit for TwoPhase {
 
     const NAME: &'static str = "Two-phase commit";
     const PARAMS: &'static [ParamSpec] = params::PARAMS;
+    const EVENTS_VERSION: u16 = 6;
     const TUNING: Tuning = params::TUNING;
     const FACTS: &'static [Fact<Atomic<Self>>] = &spec::FACTS;
     const ASSUMPTIONS: &'static [Assumption] = spec::ASSUMPTIONS;

@@ -151,6 +151,7 @@ impl Protocol for Courier {
     type Ghost = Totals;
 
     const PARAMS: &'static [ParamSpec] = params::PARAMS;
+    const EVENTS_VERSION: u16 = 3;
 
     fn blank_disk(_: &Env<'_>) -> Stable {
         Stable::default()

@@ -132,6 +132,7 @@ impl Protocol for Directory {
     type Ghost = Totals;
 
     const PARAMS: &'static [ParamSpec] = params::PARAMS;
+    const EVENTS_VERSION: u16 = 6;
 
     fn blank_disk(env: &Env<'_>) -> Stable {
         Stable {

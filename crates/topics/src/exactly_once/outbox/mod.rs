@@ -166,6 +166,7 @@ impl Protocol for Outbox {
     type Ghost = spec::Outside;
 
     const PARAMS: &'static [ParamSpec] = params::PARAMS;
+    const EVENTS_VERSION: u16 = 7;
 
     fn blank_disk(_: &Env<'_>) -> Stable {
         Stable::default()

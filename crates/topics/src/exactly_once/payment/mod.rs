@@ -204,6 +204,7 @@ impl Protocol for Payment {
     type Ghost = super::spec::Pace;
 
     const PARAMS: &'static [ParamSpec] = params::PARAMS;
+    const EVENTS_VERSION: u16 = 4;
 
     fn blank_disk(_: &Env<'_>) -> Stable {
         Stable::default()

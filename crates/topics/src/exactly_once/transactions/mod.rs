@@ -200,6 +200,7 @@ impl Protocol for Transactions {
     type Ghost = super::spec::Pace;
 
     const PARAMS: &'static [ParamSpec] = params::PARAMS;
+    const EVENTS_VERSION: u16 = 6;
 
     fn blank_disk(_: &Env<'_>) -> Stable {
         Stable::default()

@@ -108,6 +108,7 @@ impl Protocol for Heartbeats {
     type Ghost = spec::Story;
 
     const PARAMS: &'static [ParamSpec] = params::PARAMS;
+    const EVENTS_VERSION: u16 = 4;
 
     fn blank_disk(_: &Env<'_>) {}
     fn on_start(stable: &mut (), cx: &mut Cx<'_>) -> Memory {

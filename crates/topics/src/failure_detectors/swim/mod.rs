@@ -125,6 +125,7 @@ impl Protocol for Swim {
     type Ghost = spec::Story;
 
     const PARAMS: &'static [ParamSpec] = params::PARAMS;
+    const EVENTS_VERSION: u16 = 3;
 
     fn blank_disk(_: &Env<'_>) -> Disk {
         Disk::default()

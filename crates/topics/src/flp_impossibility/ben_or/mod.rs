@@ -188,6 +188,7 @@ impl Protocol for BenOr {
     type Ghost = Past;
 
     const PARAMS: &'static [ParamSpec] = params::PARAMS;
+    const EVENTS_VERSION: u16 = 4;
 
     fn is_reliable(_: &Message) -> bool {
         true

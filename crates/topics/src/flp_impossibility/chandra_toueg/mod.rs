@@ -249,6 +249,7 @@ impl Protocol for ChandraToueg {
     type Ghost = Past;
 
     const PARAMS: &'static [ParamSpec] = params::PARAMS;
+    const EVENTS_VERSION: u16 = 4;
 
     /// The next heartbeat says the same as a lost one, and they would pile up at a crashed node.
     fn is_reliable(message: &Message) -> bool {

@@ -133,6 +133,7 @@ impl Protocol for Epidemic {
     type Ghost = Story;
 
     const PARAMS: &'static [ParamSpec] = params::PARAMS;
+    const EVENTS_VERSION: u16 = 5;
 
     fn blank_disk(env: &Env<'_>) -> Stable {
         params::disk(env.params, env.me)

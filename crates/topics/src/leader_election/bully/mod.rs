@@ -276,6 +276,7 @@ impl Protocol for Bully {
     type Ghost = ();
 
     const PARAMS: &'static [ParamSpec] = params::PARAMS;
+    const EVENTS_VERSION: u16 = 3;
 
     fn blank_disk(_: &Env<'_>) -> Stable {
         Stable::default()

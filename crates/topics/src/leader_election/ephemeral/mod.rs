@@ -93,6 +93,7 @@ impl Protocol for Ephemeral {
     type Ghost = Writes;
 
     const PARAMS: &'static [ParamSpec] = params::PARAMS;
+    const EVENTS_VERSION: u16 = 7;
 
     fn blank_disk(env: &Env<'_>) -> Stable {
         match env.me {

@@ -91,6 +91,7 @@ impl Protocol for Raft {
     type Ghost = invariants::Ghost;
 
     const PARAMS: &'static [ParamSpec] = params::PARAMS;
+    const EVENTS_VERSION: u16 = 8;
 
     /// A reply carries its sender's term, which may have risen by then.
     fn may_matter_later(

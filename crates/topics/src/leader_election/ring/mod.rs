@@ -194,6 +194,7 @@ impl Protocol for Ring {
     type Ghost = Tokens;
 
     const PARAMS: &'static [ParamSpec] = params::PARAMS;
+    const EVENTS_VERSION: u16 = 4;
 
     fn blank_disk(env: &Env<'_>) -> Stable {
         Stable { number: number_of(env.me.0, env.nodes, env.params) }

@@ -188,6 +188,7 @@ impl Protocol for Multi {
     type Ghost = Tally<Value>;
 
     const PARAMS: &'static [ParamSpec] = params::PARAMS;
+    const EVENTS_VERSION: u16 = 5;
 
     /// What an acceptor would only confirm now, it may refuse later. A leader's word also ends a
     /// wait that begins later.

@@ -15,8 +15,8 @@ use engine::sim::free_play::FreePlay;
 use engine::sim::scene::{Gauge, Scene, Staging};
 use engine::sim::{
     Actor, Assumption, Cast, Cluster, Exhibit, Fact, Figure, Invariant, Item, ItemKind, Items,
-    Layout, Liveness, NodeId, NodeView, Observe, Params, Role, Tone, Trace, Transition, Tuning,
-    list,
+    Layout, Liveness, NodeId, NodeView, Observe, Params, PlainName, Role, Tone, Trace, Transition,
+    Tuning, list,
 };
 use std::ops::Range;
 
@@ -97,6 +97,11 @@ impl Observe for Queueing {
             Volatile::Server(_) => Role::member("idle", "I", Tone::Neutral),
         }
     }
+    const PLAIN_NAMES: &'static [PlainName] = &[
+        ("at servers", Some("requests at each server")),
+        ("seen", Some("as last reported")),
+        ("inside", Some("in the system")),
+    ];
     fn view(cluster: &Cluster<'_, Self>, id: NodeId) -> NodeView {
         let mut view = NodeView::default();
         if let Some(stable) = cluster.disk(id).filter(|_| id.0 >= FIRST_SERVER) {

@@ -17,7 +17,7 @@ use engine::sim::free_play::FreePlay;
 use engine::sim::scene::{Board, Scene, Seats, Staging};
 use engine::sim::{
     Assumption, Cell, Cluster, Exhibit, Fact, Invariant, Ledger, LedgerRow, Liveness, NodeId,
-    NodeView, Observe, Params, Role, Trace, Transition, Tuning, list,
+    NodeView, Observe, Params, PlainName, Role, Trace, Transition, Tuning, list,
 };
 
 /// The most indices that are shown, counted back from the end of the longest log.
@@ -41,6 +41,15 @@ impl Observe for RaftLog {
     fn epoch(disk: &Stable, memory: &Volatile) -> Option<(&'static str, u64)> {
         Raft::epoch(disk, memory)
     }
+    const PLAIN_NAMES: &'static [PlainName] = &[
+        ("currentTerm", Some("term")),
+        ("votedFor", Some("voted for")),
+        ("commitIndex", Some("entries committed")),
+        ("log", None),
+        ("nextIndex", None),
+        ("matchIndex", None),
+        ("clients waiting", None),
+    ];
     fn view(cluster: &Cluster<'_, Self>, node: NodeId) -> NodeView {
         let Some(disk) = cluster.disk(node) else { return NodeView::default() };
         let view = on_disk(cluster, disk);

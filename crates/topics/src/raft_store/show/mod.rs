@@ -13,8 +13,8 @@ use crate::leader_election::raft::Raft;
 use engine::sim::scene::{Scene, Staging};
 use engine::sim::{
     Actor, Assumption, Cast, Cluster, Exhibit, Fact, Figure, Invariant, Layout, Liveness, NodeId,
-    NodeView, Observe, Params, Role, RoleKind, Shape, Tone, Trace, Transition, Tuning, list,
-    yes_no,
+    NodeView, Observe, Params, PlainName, Role, RoleKind, Shape, Tone, Trace, Transition, Tuning,
+    list, yes_no,
 };
 use std::ops::Range;
 
@@ -71,6 +71,18 @@ impl Observe for Store {
     fn epoch(disk: &Disk, _: &Memory) -> Option<(&'static str, u64)> {
         Some(("term", disk.server()?.raft.current_term.into()))
     }
+    const PLAIN_NAMES: &'static [PlainName] = &[
+        ("currentTerm", Some("term")),
+        ("commitIndex", Some("entries committed")),
+        ("log", None),
+        ("sessions", None),
+        ("id", Some("latest request")),
+        ("asked", Some("checks begun")),
+        ("confirmed", Some("checks confirmed")),
+        ("promised", Some("bound by a lease")),
+        ("x", Some("value of x")),
+        ("y", Some("value of y")),
+    ];
     fn view(cluster: &Cluster<'_, Self>, node: NodeId) -> NodeView {
         let memory = cluster.memory(node);
         match cluster.disk(node) {

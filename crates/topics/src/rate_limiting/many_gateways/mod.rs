@@ -78,6 +78,7 @@ impl Protocol for Shared {
     type Ghost = Tally;
 
     const PARAMS: &'static [ParamSpec] = params::PARAMS;
+    const EVENTS_VERSION: u16 = 4;
 
     fn blank_disk(_: &Env<'_>) -> Stable {
         Stable::default()

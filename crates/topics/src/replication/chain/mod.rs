@@ -141,6 +141,7 @@ impl Protocol for Chain {
     type Ghost = Ghost;
 
     const PARAMS: &'static [ParamSpec] = params::PARAMS;
+    const EVENTS_VERSION: u16 = 8;
 
     /// Repeated updates draw an acknowledgment of whatever has reached the tail by then.
     fn may_matter_later(

@@ -204,6 +204,7 @@ impl Protocol for Leaderless {
     type Ghost = Ghost;
 
     const PARAMS: &'static [ParamSpec] = params::PARAMS;
+    const EVENTS_VERSION: u16 = 9;
 
     /// An old value never becomes new again, and a request that is over stays so.
     fn late_is_gone(_: &Params) -> bool {

@@ -87,6 +87,7 @@ impl Protocol for Merkle {
     type Ghost = Latest;
 
     const PARAMS: &'static [ParamSpec] = params::PARAMS;
+    const EVENTS_VERSION: u16 = 8;
 
     /// Every node begins with version 1 of each key, and node 0 with version 2 of some.
     fn blank_disk(env: &Env<'_>) -> Copy {

@@ -71,6 +71,7 @@ impl Protocol for MultiLeader {
     type Ghost = Ghost;
 
     const PARAMS: &'static [ParamSpec] = params::PARAMS;
+    const EVENTS_VERSION: u16 = 3;
 
     /// A basket that has nothing new never will, as long as version vectors tell what is new.
     fn late_is_gone(params: &Params) -> bool {

@@ -240,6 +240,7 @@ impl Protocol for SingleLeader {
     type Ghost = Ghost;
 
     const PARAMS: &'static [ParamSpec] = params::PARAMS;
+    const EVENTS_VERSION: u16 = 9;
 
     /// Logs only grow while a leader lasts, and nobody listens to earlier ones.
     fn late_is_gone(params: &Params) -> bool {

@@ -22,7 +22,7 @@ use engine::sim::scene::{Gauge, Scene, Staging};
 use engine::sim::{
     Actor, Assumption, Cast, Cell, Choice, EventMark, Exhibit, Fact, Figure, Invariant, Item,
     ItemKind, Items, Layout, Ledger, LedgerRow, Liveness, NodeId, NodeView, Observation, Observe,
-    Params, Role, Switch, Tone, Trace, Tuning, capital, list,
+    Params, PlainName, Role, Switch, Tone, Trace, Tuning, capital, list,
 };
 use std::ops::Range;
 
@@ -130,6 +130,8 @@ impl Observe for Shop {
             _ => Role::member("storing", "R", Tone::Follower),
         }
     }
+    const PLAIN_NAMES: &'static [PlainName] =
+        &[("open", Some("open requests, by service")), ("pings", Some("open pings, by service"))];
     fn view(nodes: &Nodes<'_>, node: NodeId) -> NodeView {
         let view = NodeView::default();
         let Some(disk) = nodes.disk(node) else { return view };

@@ -137,6 +137,7 @@ impl Protocol for Mutex {
     type Ghost = Grants;
 
     const PARAMS: &'static [ParamSpec] = params::PARAMS;
+    const EVENTS_VERSION: u16 = 4;
 
     fn blank_disk(env: &Env<'_>) -> Stable {
         let (heard, sent) = (Vector::zero(env.nodes), Vector::zero(env.nodes));

@@ -19,7 +19,8 @@ use engine::sim::scene::{Scene, Staging};
 use engine::sim::series::number;
 use engine::sim::{
     Actor, Cast, Cells, Cluster, Exhibit, Fact, Figure, Invariant, Layout, Liveness, NodeId,
-    NodeView, Observe, Params, Probe, Role, Room, Tone, Trace, Transition, Tuning, yes_no,
+    NodeView, Observe, Params, PlainName, Probe, Role, Room, Tone, Trace, Transition, Tuning,
+    yes_no,
 };
 use std::ops::Range;
 use tables::{beside_theory, inserted, sizes};
@@ -59,6 +60,8 @@ impl Observe for Bloom {
         };
         Role::member(shape.kind.name(), glyph, tone(shape))
     }
+    const PLAIN_NAMES: &'static [PlainName] =
+        &[("k", Some("hash functions")), ("next", Some("next key"))];
     fn view(cluster: &Cluster<'_, Self>, id: NodeId) -> NodeView {
         let keys = cluster.disk(id).map_or(0, Keys::len);
         let on_disk = |view: NodeView| {

@@ -14,8 +14,8 @@ use engine::sim::free_play::FreePlay;
 use engine::sim::scene::{Board, Scene, Seats, Staging};
 use engine::sim::{
     Actor, Assumption, Cast, Cell, Cluster, EventMark, Exhibit, Fact, Figure, Invariant, Item,
-    ItemKind, Items, Ledger, LedgerRow, Liveness, NodeId, NodeView, Observe, Params, Role, Tone,
-    Trace, Transition, Tuning, list,
+    ItemKind, Items, Ledger, LedgerRow, Liveness, NodeId, NodeView, Observe, Params, PlainName,
+    Role, Tone, Trace, Transition, Tuning, list,
 };
 
 pub(super) fn tone(request: Request) -> Tone {
@@ -109,6 +109,8 @@ impl Observe for Pbft {
             view.map(|view| format!("view {view}")),
         )
     }
+    const PLAIN_NAMES: &'static [PlainName] =
+        &[("executed", Some("slots executed")), ("pending", Some("waits for")), ("log", None)];
     fn view(cluster: &Cluster<'_, Self>, node: NodeId) -> NodeView {
         let Some(disk) = cluster.disk(node) else { return NodeView::default() };
         let lies = is_liar(cluster.params(), node);

@@ -10,8 +10,8 @@ use engine::sim::free_play::FreePlay;
 use engine::sim::scene::{Gauge, Scene, Staging};
 use engine::sim::{
     Actor, Assumption, Cast, Cell, Cluster, Exhibit, Fact, Figure, Invariant, Layout, Ledger,
-    LedgerRow, Liveness, NodeId, NodeView, Observe, Params, Role, Tone, Trace, Transition, Tuning,
-    list,
+    LedgerRow, Liveness, NodeId, NodeView, Observe, Params, PlainName, Role, Tone, Trace,
+    Transition, Tuning, list,
 };
 use std::ops::Range;
 
@@ -60,6 +60,8 @@ impl Observe for CacheAside {
             Volatile::Server(_) => Role::client("idle", "S", Tone::Follower),
         }
     }
+    const PLAIN_NAMES: &'static [PlainName] =
+        &[("reads", Some("unanswered reads")), ("changes", Some("unconfirmed changes"))];
     fn view(cluster: &Cluster<'_, Self>, node: NodeId) -> NodeView {
         let price = price_at(cluster, node).map(dollars);
         let view = NodeView::new(price.clone().unwrap_or_default());

@@ -11,7 +11,7 @@ use crate::common::text::several;
 use engine::sim::scene::{Scene, Staging};
 use engine::sim::{
     Actor, Assumption, Cast, Cluster, Exhibit, Fact, Figure, Invariant, Layout, Liveness, NodeId,
-    NodeView, Observe, Params, Role, Tone, Trace, Tuning,
+    NodeView, Observe, Params, PlainName, Role, Tone, Trace, Tuning,
 };
 
 impl Observe for UnderLoad {
@@ -59,6 +59,8 @@ impl Observe for UnderLoad {
             Volatile::Server(_) => Role::member("serving", "S", Tone::Good),
         }
     }
+    const PLAIN_NAMES: &'static [PlainName] =
+        &[("open", Some("open requests")), ("line", Some("queued queries"))];
     fn view(cluster: &Cluster<'_, Self>, node: NodeId) -> NodeView {
         match cluster.memory(node) {
             Some(Volatile::Cache(cache)) => NodeView::new(several(cache.keys.len(), "key"))

@@ -12,8 +12,8 @@ use engine::sim::free_play::FreePlay;
 use engine::sim::scene::{Board, Scene, Seats, Staging};
 use engine::sim::{
     Actor, Assumption, Cast, Cell, Cluster, Exhibit, Fact, Figure, Invariant, Layout, Ledger,
-    LedgerRow, Liveness, NodeId, NodeView, Observe, Params, Role, Tone, Trace, Transition, Tuning,
-    list,
+    LedgerRow, Liveness, NodeId, NodeView, Observe, Params, PlainName, Role, Tone, Trace,
+    Transition, Tuning, list,
 };
 
 impl Observe for Ptp {
@@ -63,6 +63,7 @@ impl Observe for Ptp {
         slave(cluster, node)?.last?;
         (!spec::reaches_master(cluster.world(), node)).then_some("free-running")
     }
+    const PLAIN_NAMES: &'static [PlainName] = &[("Syncs", Some("syncs sent"))];
     fn view(cluster: &Cluster<'_, Self>, node: NodeId) -> NodeView {
         let Some(memory) = cluster.memory(node) else { return NodeView::default() };
         match memory {

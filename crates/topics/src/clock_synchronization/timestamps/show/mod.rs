@@ -13,8 +13,8 @@ use engine::sim::free_play::FreePlay;
 use engine::sim::scene::{Board, Scene, Seats, Staging};
 use engine::sim::{
     Actor, Assumption, Cast, Cell, Cluster, EventMark, Exhibit, Fact, Figure, Invariant, Ledger,
-    LedgerRow, Liveness, NodeId, NodeView, Observation, Observe, Params, Role, Tone, Trace,
-    Transition, Tuning, list,
+    LedgerRow, Liveness, NodeId, NodeView, Observation, Observe, Params, PlainName, Role, Tone,
+    Trace, Transition, Tuning, list,
 };
 
 impl Observe for Timestamps {
@@ -46,6 +46,8 @@ impl Observe for Timestamps {
         let write = seen.changed(|_, memory| memory.begun)??;
         Some(EventMark::new(format!("write {}", write.value)).below(write.stamp))
     }
+    const PLAIN_NAMES: &'static [PlainName] =
+        &[("l", Some("latest time heard of")), ("c", Some("events at that time"))];
     fn view(cluster: &Cluster<'_, Self>, node: NodeId) -> NodeView {
         let Some(disk) = cluster.disk(node) else { return NodeView::default() };
         let value = disk.latest.map(|write| write.value);

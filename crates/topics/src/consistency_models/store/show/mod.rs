@@ -15,8 +15,8 @@ use engine::sim::free_play::FreePlay;
 use engine::sim::scene::{Scene, Staging};
 use engine::sim::{
     Actor, Assumption, Cast, Cell, Cluster, Exhibit, Fact, Figure, HistoryView, Invariant, Item,
-    ItemKind, Items, Layout, Ledger, LedgerRow, Liveness, NodeId, NodeView, Observe, Params, Role,
-    Room, Tone, Trace, Transition, Tuning, list,
+    ItemKind, Items, Layout, Ledger, LedgerRow, Liveness, NodeId, NodeView, Observe, Params,
+    PlainName, Role, Room, Tone, Trace, Transition, Tuning, list,
 };
 use std::ops::Range;
 
@@ -75,6 +75,12 @@ impl Observe for Store {
             _ => Role::client("idle", "C", Tone::Neutral),
         }
     }
+    const PLAIN_NAMES: &'static [PlainName] = &[
+        ("registers", Some("its copies")),
+        ("vector", Some("writes from each replica")),
+        ("read-vector", Some("has read, by replica")),
+        ("write-vector", Some("has written, by replica")),
+    ];
     fn view(cluster: &Cluster<'_, Self>, id: NodeId) -> NodeView {
         match cluster.disk(id) {
             Some(Stable::Replica(copies)) => {

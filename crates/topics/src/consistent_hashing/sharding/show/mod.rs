@@ -16,8 +16,8 @@ use engine::sim::free_play::FreePlay;
 use engine::sim::scene::{Board, Scene, Staging};
 use engine::sim::{
     Actor, Assumption, Cast, Cell, Cluster, Exhibit, Fact, Figure, Invariant, Item, ItemKind,
-    Items, Ledger, LedgerRow, Liveness, NodeId, NodeView, Observe, Params, Ring, RingKey,
-    RingOwner, RingPlace, Role, Room, Tone, Trace, Transition, Tuning, list,
+    Items, Ledger, LedgerRow, Liveness, NodeId, NodeView, Observe, Params, PlainName, Ring,
+    RingKey, RingOwner, RingPlace, Role, Room, Tone, Trace, Transition, Tuning, list,
 };
 
 /// Entries of Maglev's table in a row.
@@ -94,6 +94,7 @@ impl Observe for Store {
         };
         view.map(|view| ("view", view.version.into()))
     }
+    const PLAIN_NAMES: &'static [PlainName] = &[("open", Some("open requests"))];
     fn view(cluster: &Cluster<'_, Self>, node: NodeId) -> NodeView {
         match cluster.disk(node) {
             Some(Stable::Membership(membership)) => {

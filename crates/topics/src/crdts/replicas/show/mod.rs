@@ -17,7 +17,7 @@ use engine::sim::scene::{Scene, Seats, Staging};
 use engine::sim::{
     Actor, Assumption, Cast, Cell, Choice, Cluster, Commands as _, Document, Documents, Exhibit,
     Fact, Figure, Invariant, Item, ItemKind, Items, Ledger, LedgerRow, Liveness, NodeId, NodeView,
-    Observe, Offer, Params, Role, Stretch, Tone, Trace, Transition, Tuning, list,
+    Observe, Offer, Params, PlainName, Role, Stretch, Tone, Trace, Transition, Tuning, list,
 };
 
 /// How many letters of a text fit under a node.
@@ -66,6 +66,8 @@ impl Observe for Replicas {
             Role::member("ready", "R", Tone::Follower)
         }
     }
+    const PLAIN_NAMES: &'static [PlainName] =
+        &[("clock", None), ("received", Some("updates from each replica"))];
     fn view(cluster: &Cluster<'_, Self>, id: NodeId) -> NodeView {
         let Some(replica) = shown(cluster, id) else { return NodeView::default() };
         let (text, small) = (replica.data.text.shown(), &replica.data.small);

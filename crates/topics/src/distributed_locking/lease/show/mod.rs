@@ -13,7 +13,8 @@ use engine::sim::free_play::FreePlay;
 use engine::sim::scene::{Scene, Staging};
 use engine::sim::{
     Actor, Assumption, Cast, Cluster, Exhibit, Fact, Figure, Invariant, ItemKind, Items, Layout,
-    Liveness, NodeId, NodeView, Observe, Params, Role, Trace, Transition, Tuning, yes_no,
+    Liveness, NodeId, NodeView, Observe, Params, PlainName, Role, Trace, Transition, Tuning,
+    yes_no,
 };
 use std::ops::Range;
 
@@ -58,6 +59,12 @@ impl Observe for Locked<Lease> {
             _ => show::role(memory),
         }
     }
+    const PLAIN_NAMES: &'static [PlainName] = &[
+        ("turn", None),
+        ("fence", Some("highest token seen")),
+        ("read", Some("has read")),
+        ("delayed", Some("lock held back")),
+    ];
     fn view(cluster: &Cluster<'_, Self>, id: NodeId) -> NodeView {
         let Some(Disk::Keeper(service)) = cluster.disk(id) else { return show::view(cluster, id) };
         let (holder, turn) = match service.holding {

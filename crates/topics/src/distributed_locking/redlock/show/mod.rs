@@ -16,8 +16,8 @@ use engine::sim::free_play::FreePlay;
 use engine::sim::scene::{Scene, Staging};
 use engine::sim::{
     Actor, Assumption, Cast, Cluster, Exhibit, Fact, Figure, Invariant, Item, ItemKind, Items,
-    Layout, Liveness, Names, NodeId, NodeView, Observe, Params, Role, Tone, Trace, Transition,
-    Tuning, yes_no,
+    Layout, Liveness, Names, NodeId, NodeView, Observe, Params, PlainName, Role, Tone, Trace,
+    Transition, Tuning, yes_no,
 };
 use free_play::consequence;
 use std::ops::Range;
@@ -68,6 +68,8 @@ impl Observe for Locked<Redlock> {
             _ => show::role(memory),
         }
     }
+    const PLAIN_NAMES: &'static [PlainName] =
+        &[("fence", Some("highest token seen")), ("read", Some("has read"))];
     fn view(cluster: &Cluster<'_, Self>, id: NodeId) -> NodeView {
         match cluster.memory(id) {
             Some(Memory::Keeper(master)) => {

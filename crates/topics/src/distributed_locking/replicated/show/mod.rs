@@ -14,7 +14,8 @@ use engine::sim::free_play::FreePlay;
 use engine::sim::scene::{Scene, Staging};
 use engine::sim::{
     Actor, Assumption, Cast, Cluster, Exhibit, Fact, Figure, Invariant, ItemKind, Items, Layout,
-    Liveness, NodeId, NodeView, Observe, Params, Role, Tone, Trace, Transition, Tuning, list,
+    Liveness, NodeId, NodeView, Observe, Params, PlainName, Role, Tone, Trace, Transition, Tuning,
+    list,
 };
 use free_play::consequence;
 use std::ops::Range;
@@ -66,6 +67,11 @@ impl Observe for Locked<Replicated> {
     fn epoch(disk: &Disk<RaftStable>, _: &Memory<Server, Asking>) -> Option<(&'static str, u64)> {
         Some(("term", disk.keeper()?.current_term.into()))
     }
+    const PLAIN_NAMES: &'static [PlainName] = &[
+        ("fence", Some("highest token seen")),
+        ("read", Some("has read")),
+        ("commitIndex", Some("entries committed")),
+    ];
     fn view(cluster: &Cluster<'_, Self>, id: NodeId) -> NodeView {
         let memory = cluster.memory(id);
         match (cluster.disk(id), memory) {

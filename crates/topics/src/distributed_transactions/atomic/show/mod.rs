@@ -17,7 +17,7 @@ use engine::sim::scene::{Scene, Seats, Staging};
 use engine::sim::{
     Actor, Assumption, Cast, Cell, Cluster, EventMark, Exhibit, Fact, Figure, Invariant, Layout,
     Ledger, LedgerRow, Liveness, Machine, MachineState, NodeId, NodeView, Observation, Observe,
-    Params, Role, RoleKind, Shape, Status, Tone, Trace, Transition, Tuning, list,
+    Params, PlainName, Role, RoleKind, Shape, Status, Tone, Trace, Transition, Tuning, list,
 };
 
 /// The transfer that a node is busy with, or was last.
@@ -93,6 +93,8 @@ impl<C: Commit> Observe for Atomic<C> {
                 .or_else(|| reached(State::Precommitted, "pre-commit")),
         )
     }
+    const PLAIN_NAMES: &'static [PlainName] =
+        &[("log", Some("written to disk")), ("waiting", Some("waiting for the lock"))];
     fn view(cluster: &Cluster<'_, Self>, node: NodeId) -> NodeView {
         let Some(disk) = cluster.disk(node) else { return NodeView::default() };
         let log = disk.log.iter().map(|entry| format!("{} {}", entry.tx, entry.record.words()));

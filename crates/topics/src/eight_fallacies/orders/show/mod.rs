@@ -8,7 +8,7 @@ use crate::eight_fallacies::{figure, figures, trouble};
 use engine::sim::free_play::{FreePlay, Work};
 use engine::sim::{
     Actor, Assumption, Cast, Cluster, Exhibit, Fact, Figure, Invariant, Layout, Liveness, NodeId,
-    NodeView, Observe, Params, Role, Tone, Trace, Transition, Tuning,
+    NodeView, Observe, Params, PlainName, Role, Tone, Trace, Transition, Tuning,
 };
 use std::ops::Range;
 
@@ -42,6 +42,8 @@ impl Observe for Orders {
             Volatile { .. } => Role::client("waiting", "S", Tone::Pending),
         }
     }
+    const PLAIN_NAMES: &'static [PlainName] =
+        &[("keys", Some("keys remembered")), ("order", Some("latest order"))];
     fn view(cluster: &Cluster<'_, Self>, id: NodeId) -> NodeView {
         let Some(disk) = cluster.disk(id) else { return NodeView::default() };
         if id == BANK {

@@ -11,8 +11,8 @@ use engine::sim::free_play::FreePlay;
 use engine::sim::scene::{Scene, Staging};
 use engine::sim::{
     Actor, Assumption, Cast, Cell, Cluster, EventMark, Exhibit, Fact, Figure, Invariant, Item,
-    ItemKind, Items, Layout, Ledger, LedgerRow, Liveness, NodeId, NodeView, Observe, Params, Role,
-    Tone, Trace, Transition, Tuning, list,
+    ItemKind, Items, Layout, Ledger, LedgerRow, Liveness, NodeId, NodeView, Observe, Params,
+    PlainName, Role, Tone, Trace, Transition, Tuning, list,
 };
 use std::ops::Range;
 
@@ -123,6 +123,11 @@ impl Observe for Payment {
             after.iter().find(|(order, charged)| before.get(*order) != Some(*charged))?;
         Some(EventMark::new(format!("charge #{}", order.number)))
     }
+    const PLAIN_NAMES: &'static [PlainName] = &[
+        ("keys", Some("keys remembered")),
+        ("order", Some("latest order")),
+        ("at work", Some("charging now")),
+    ];
     fn view(cluster: &Cluster<'_, Self>, node: NodeId) -> NodeView {
         let Some(disk) = cluster.disk(node) else { return NodeView::default() };
         if node == SERVICE { service_view(cluster, disk) } else { shop_view(cluster, node, disk) }

@@ -17,8 +17,8 @@ use engine::sim::scene::{Board, Gauge, Scene, Seats, Staging};
 use engine::sim::series::number;
 use engine::sim::{
     Assumption, Cell, Cluster, Curve, Drawn, Exhibit, Fact, Guide, GuideKind, Invariant, Ledger,
-    LedgerRow, Liveness, NodeId, NodeView, Observe, Params, Point, Role, Scale, Series, Tone,
-    Trace, Transition, Tuning,
+    LedgerRow, Liveness, NodeId, NodeView, Observe, Params, PlainName, Point, Role, Scale, Series,
+    Tone, Trace, Transition, Tuning,
 };
 use scene::earlier_threshold;
 
@@ -39,6 +39,12 @@ impl Observe for Heartbeats {
         let nodes = u16::try_from(memory.watches.len()).unwrap_or(0);
         show::role(&classes::suspected::<Self>(memory, nodes).collect::<Vec<_>>())
     }
+    const PLAIN_NAMES: &'static [PlainName] = &[
+        ("patience", Some("timeout, by node")),
+        ("mean gap", Some("usual gap, by node")),
+        ("deviation", None),
+        ("mistakes", Some("false positives, by node")),
+    ];
     fn view(cluster: &Cluster<'_, Self>, node: NodeId) -> NodeView {
         let Some(memory) = cluster.memory(node) else { return NodeView::default() };
         let of_all = |value: fn(&Watch) -> String| {

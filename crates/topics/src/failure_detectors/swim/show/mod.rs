@@ -14,8 +14,8 @@ use engine::sim::scene::{Scene, Seats, Staging};
 use engine::sim::series::number;
 use engine::sim::{
     Assumption, Cell, Cluster, Curve, Drawn, Exhibit, Fact, Guide, GuideKind, Invariant, Ledger,
-    LedgerRow, Liveness, NodeId, NodeView, Observe, Params, Point, Role, Scale, Series, Tone,
-    Trace, Transition, Tuning, list,
+    LedgerRow, Liveness, NodeId, NodeView, Observe, Params, PlainName, Point, Role, Scale, Series,
+    Tone, Trace, Transition, Tuning, list,
 };
 
 impl Observe for Swim {
@@ -34,6 +34,7 @@ impl Observe for Swim {
     fn role(_: &Disk, memory: &Memory) -> Role {
         show::role(&memory.suspected.iter().copied().collect::<Vec<_>>())
     }
+    const PLAIN_NAMES: &'static [PlainName] = &[("next", Some("probes next"))];
     fn view(cluster: &Cluster<'_, Self>, node: NodeId) -> NodeView {
         let Some(memory) = cluster.memory(node) else { return NodeView::default() };
         let probe = memory.probe.map(|Probe { target, answer }| match answer {

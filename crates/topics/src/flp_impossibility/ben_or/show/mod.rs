@@ -15,8 +15,8 @@ use engine::sim::free_play::FreePlay;
 use engine::sim::scene::{Board, Scene, Staging};
 use engine::sim::{
     Assumption, Cast, Cell, Cluster, Exhibit, Fact, Invariant, Item, ItemKind, Items, Ledger,
-    LedgerRow, Liveness, NodeId, NodeView, Observe, Params, Role, Tone, Trace, Transition, Tuning,
-    list,
+    LedgerRow, Liveness, NodeId, NodeView, Observe, Params, PlainName, Role, Tone, Trace,
+    Transition, Tuning, list,
 };
 
 const VOTE: ItemKind =
@@ -62,6 +62,8 @@ impl Observe for BenOr {
     fn epoch(stable: &Stable, (): &()) -> Option<(&'static str, u64)> {
         Some(("round", u64::from(stable.round)))
     }
+    const PLAIN_NAMES: &'static [PlainName] =
+        &[("x", Some("holds")), ("input", Some("began with")), ("r", Some("round"))];
     fn view(cluster: &Cluster<'_, Self>, id: NodeId) -> NodeView {
         let Some(node) = cluster.disk(id) else { return NodeView::default() };
         let badge = match node.decided {

@@ -14,8 +14,8 @@ use engine::sim::free_play::FreePlay;
 use engine::sim::scene::{Gauge, Scene, Seats, Staging};
 use engine::sim::{
     Assumption, Cast, Cell, Cluster, Exhibit, Fact, Invariant, Item, ItemKind, Items, Ledger,
-    LedgerRow, Liveness, NodeId, NodeView, Observe, Params, Role, Tone, Trace, Transition, Tuning,
-    list,
+    LedgerRow, Liveness, NodeId, NodeView, Observe, Params, PlainName, Role, Tone, Trace,
+    Transition, Tuning, list,
 };
 
 const VALUE: ItemKind = ItemKind::new(
@@ -67,6 +67,15 @@ impl Observe for ChandraToueg {
     fn epoch(stable: &Stable, _: &Detector) -> Option<(&'static str, u64)> {
         Some(("round", u64::from(stable.round)))
     }
+    const PLAIN_NAMES: &'static [PlainName] = &[
+        ("estimate", Some("holds")),
+        ("input", Some("began with")),
+        ("r", Some("round")),
+        ("c", Some("coordinator")),
+        ("D", Some("suspects")),
+        ("ts", Some("adopted in round")),
+        ("received", None),
+    ];
     fn view(cluster: &Cluster<'_, Self>, id: NodeId) -> NodeView {
         let Some(node) = cluster.disk(id) else { return NodeView::default() };
         let c = coordinator(node.round, cluster.nodes());

@@ -14,8 +14,8 @@ use engine::sim::scene::{Gauge, Scene, Staging};
 use engine::sim::series::number;
 use engine::sim::{
     Assumption, Cell, Cluster, Curve, Drawn, Exhibit, Fact, Guide, GuideKind, Invariant, Layout,
-    Ledger, LedgerRow, Liveness, NodeId, NodeView, Observe, Params, Point, Role, Scale, Series,
-    Tone, Trace, Transition, Tuning, list,
+    Ledger, LedgerRow, Liveness, NodeId, NodeView, Observe, Params, PlainName, Point, Role, Scale,
+    Series, Tone, Trace, Transition, Tuning, list,
 };
 
 impl Observe for Epidemic {
@@ -45,6 +45,8 @@ impl Observe for Epidemic {
             Role::member("informed (now quiet)", "R", Tone::Good)
         }
     }
+    const PLAIN_NAMES: &'static [PlainName] =
+        &[("database", Some("knows (version)")), ("hot", Some("spreads")), ("highest", None)];
     fn view(cluster: &Cluster<'_, Self>, node: NodeId) -> NodeView {
         let Some(disk) = cluster.disk(node) else { return NodeView::default() };
         let entries = || disk.database.iter().map(|(key, kept)| (*key, &kept.entry));

@@ -10,7 +10,7 @@ use engine::sim::free_play::FreePlay;
 use engine::sim::scene::{Scene, Seats, Staging};
 use engine::sim::{
     Assumption, Cell, Cluster, Exhibit, Fact, Invariant, Ledger, LedgerRow, Liveness, NodeId,
-    NodeView, Observe, Params, Role, RoleKind, Tone, Trace, Tuning, list,
+    NodeView, Observe, Params, PlainName, Role, RoleKind, Tone, Trace, Tuning, list,
 };
 
 impl Observe for Bully {
@@ -32,6 +32,14 @@ impl Observe for Bully {
             }
         }
     }
+    const PLAIN_NAMES: &'static [PlainName] = &[
+        ("s", Some("status")),
+        ("c", Some("coordinator")),
+        ("h", Some("halted by")),
+        ("d", Some("task")),
+        ("Up", Some("has halted")),
+        ("calls", None),
+    ];
     fn view(cluster: &Cluster<'_, Self>, id: NodeId) -> NodeView {
         let memory = cluster.memory(id);
         let view = NodeView::new(memory.and_then(badge).unwrap_or_default()).disk(

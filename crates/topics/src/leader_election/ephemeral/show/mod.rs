@@ -13,8 +13,8 @@ use engine::sim::free_play::FreePlay;
 use engine::sim::scene::{Scene, Seats, Staging};
 use engine::sim::{
     Actor, Assumption, Cast, Cell, Cluster, Exhibit, Fact, Figure, Invariant, Item, ItemKind,
-    Items, Layout, Ledger, LedgerRow, Liveness, NodeId, NodeView, Observe, Params, Role, RoleKind,
-    Tone, Trace, Transition, Tuning, list, yes_no,
+    Items, Layout, Ledger, LedgerRow, Liveness, NodeId, NodeView, Observe, Params, PlainName, Role,
+    RoleKind, Tone, Trace, Transition, Tuning, list, yes_no,
 };
 
 const ZNODE: ItemKind = ItemKind::new(
@@ -73,6 +73,11 @@ impl Observe for Ephemeral {
             Phase::Leading => Role::leader("leader", "L"),
         }
     }
+    const PLAIN_NAMES: &'static [PlainName] = &[
+        ("/election", Some("candidates' znodes")),
+        ("phase", None),
+        ("sequence", Some("last number given")),
+    ];
     fn view(cluster: &Cluster<'_, Self>, id: NodeId) -> NodeView {
         match (cluster.disk(id), cluster.memory(id)) {
             (Some(Stable::Service(disk)), memory) => service_view(disk, memory),

@@ -17,8 +17,8 @@ use engine::sim::free_play::FreePlay;
 use engine::sim::scene::{Scene, Seats, Staging};
 use engine::sim::{
     Assumption, Cell, Cluster, EventMark, Exhibit, Fact, Invariant, Item, ItemKind, Items, Ledger,
-    LedgerRow, Liveness, NodeId, NodeView, Observation, Observe, Params, Role, Tone, Trace,
-    Transition, Tuning, list, yes_no,
+    LedgerRow, Liveness, NodeId, NodeView, Observation, Observe, Params, PlainName, Role, Tone,
+    Trace, Transition, Tuning, list, yes_no,
 };
 
 /// The most entries that the ledger shows; older ones are summed up in the first column.
@@ -111,6 +111,20 @@ impl Observe for Raft {
             vote.map(|node| format!("vote for {node}")),
         )
     }
+    const PLAIN_NAMES: &'static [PlainName] = &[
+        ("currentTerm", Some("term")),
+        ("votedFor", Some("voted for")),
+        ("commitIndex", Some("entries committed")),
+        ("votes granted", Some("votes from")),
+        ("state machine", Some("value")),
+        ("lastApplied", None),
+        ("log", None),
+        ("snapshot", None),
+        ("nextIndex", None),
+        ("matchIndex", None),
+        ("clients waiting", None),
+        ("leader heard lately", None),
+    ];
     fn view(cluster: &Cluster<'_, Self>, node: NodeId) -> NodeView {
         let Some(disk) = cluster.disk(node) else { return NodeView::default() };
         let view = on_disk(disk);

@@ -17,8 +17,8 @@ use engine::sim::free_play::FreePlay;
 use engine::sim::scene::{Scene, Seats, Staging};
 use engine::sim::{
     Assumption, Cell, Cluster, EventMark, Exhibit, Fact, Invariant, Item, ItemKind, Items, Ledger,
-    LedgerRow, Liveness, NodeId, NodeView, Observe, Params, Role, Tone, Trace, Transition, Tuning,
-    list,
+    LedgerRow, Liveness, NodeId, NodeView, Observe, Params, PlainName, Role, Tone, Trace,
+    Transition, Tuning, list,
 };
 
 /// The most slots that the log shows: the last ones.
@@ -94,6 +94,15 @@ impl Observe for Multi {
         let promised = seen.changed(|disk, _| disk.promised).map(|ballot| ballot.to_string());
         EventMark::either(executed, promised)
     }
+    const PLAIN_NAMES: &'static [PlainName] = &[
+        ("promised", Some("promised ballot")),
+        ("executed", Some("slots executed")),
+        ("promises", Some("promises from")),
+        ("accepted", None),
+        ("proposed", None),
+        ("highest", None),
+        ("clients waiting", None),
+    ];
     fn view(cluster: &Cluster<'_, Self>, node: NodeId) -> NodeView {
         let Some(disk) = cluster.disk(node) else { return NodeView::default() };
         let accepted = disk.accepted.iter().map(|(slot, accepted)| in_slot(*slot, accepted));

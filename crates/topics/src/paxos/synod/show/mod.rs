@@ -16,8 +16,8 @@ use engine::sim::free_play::FreePlay;
 use engine::sim::scene::{Scene, Seats, Staging};
 use engine::sim::{
     Assumption, Cell, Cluster, EventMark, Exhibit, Fact, Invariant, Item, ItemKind, Items, Ledger,
-    LedgerRow, Liveness, NodeId, NodeView, Observe, Params, Role, Tone, Trace, Transition, Tuning,
-    list,
+    LedgerRow, Liveness, NodeId, NodeView, Observe, Params, PlainName, Role, Tone, Trace,
+    Transition, Tuning, list,
 };
 
 /// The color of a value, by the node that proposes it unasked.
@@ -102,6 +102,11 @@ impl Observe for Synod {
         let promised = seen.changed(|disk, _| disk.promised).map(|ballot| ballot.to_string());
         EventMark::either(learned.or(accepted), promised)
     }
+    const PLAIN_NAMES: &'static [PlainName] = &[
+        ("promised", Some("promised ballot")),
+        ("proposer", Some("as proposer")),
+        ("highest", None),
+    ];
     fn view(cluster: &Cluster<'_, Self>, node: NodeId) -> NodeView {
         let Some(disk) = cluster.disk(node) else { return NodeView::default() };
         let accepted = disk.accepted.as_ref();

@@ -12,8 +12,8 @@ use engine::sim::free_play::FreePlay;
 use engine::sim::scene::{Gauge, Scene, Staging};
 use engine::sim::{
     Actor, Assumption, Cast, Cluster, Exhibit, Fact, Figure, Invariant, Item, ItemKind, Items,
-    Layout, Liveness, NodeId, NodeView, Observe, Params, Role, Tone, Trace, Transition, Tuning,
-    list,
+    Layout, Liveness, NodeId, NodeView, Observe, Params, PlainName, Role, Tone, Trace, Transition,
+    Tuning, list,
 };
 use std::ops::Range;
 
@@ -77,6 +77,7 @@ impl Observe for OneGateway {
             Volatile::Client(_) => Role::client("waiting", "C", Tone::Pending),
         }
     }
+    const PLAIN_NAMES: &'static [PlainName] = &[("open", Some("open requests"))];
     fn view(cluster: &Cluster<'_, Self>, node: NodeId) -> NodeView {
         match cluster.memory(node) {
             None => NodeView::default(),

@@ -10,8 +10,8 @@ use engine::sim::free_play::FreePlay;
 use engine::sim::scene::{Scene, Seats, Staging};
 use engine::sim::{
     Actor, Assumption, Cast, Cell, Cluster, EventMark, Exhibit, Fact, Figure, Invariant, Layout,
-    Ledger, LedgerRow, Liveness, NodeId, NodeView, Observe, Params, Role, Status, Tone, Trace,
-    Transition, Tuning, yes_no,
+    Ledger, LedgerRow, Liveness, NodeId, NodeView, Observe, Params, PlainName, Role, Status, Tone,
+    Trace, Transition, Tuning, yes_no,
 };
 
 /// The most positions that the histories show: the last ones.
@@ -61,6 +61,11 @@ impl Observe for Chain {
         let update = seen.changed(|disk, _| disk.history.last())??;
         Some(EventMark::new(format!("store {}", update.value)))
     }
+    const PLAIN_NAMES: &'static [PlainName] = &[
+        ("Hist", Some("has the writes")),
+        ("Sent", Some("passed on, unconfirmed")),
+        ("complete", Some("writes at the tail")),
+    ];
     fn view(cluster: &Cluster<'_, Self>, node: NodeId) -> NodeView {
         let Some(disk) = cluster.disk(node) else { return NodeView::default() };
         if node == master(cluster.nodes()) {

@@ -12,7 +12,8 @@ use engine::sim::free_play::FreePlay;
 use engine::sim::scene::{Scene, Seats, Staging};
 use engine::sim::{
     Actor, Assumption, Cast, Cell, Cluster, Exhibit, Fact, Figure, Invariant, Ledger, LedgerRow,
-    Liveness, NodeId, NodeView, Observe, Params, Role, Tone, Trace, Transition, Tuning, list,
+    Liveness, NodeId, NodeView, Observe, Params, PlainName, Role, Tone, Trace, Transition, Tuning,
+    list,
 };
 
 /// "at 1500 ms", by the clock of the node that took the write.
@@ -52,6 +53,8 @@ impl Observe for MultiLeader {
             Role::leader("leader", "L")
         }
     }
+    const PLAIN_NAMES: &'static [PlainName] =
+        &[("shown", Some("basket")), ("heard", Some("writes from each node")), ("versions", None)];
     fn view(cluster: &Cluster<'_, Self>, node: NodeId) -> NodeView {
         let Some(replica) = cluster.disk(node) else { return NodeView::default() };
         let shown = replica.shown(node, cluster.params());

@@ -18,8 +18,8 @@ use engine::sim::free_play::FreePlay;
 use engine::sim::scene::{Scene, Staging};
 use engine::sim::{
     Actor, Assumption, Cast, Cell, Cluster, Curve, Drawn, EventMark, Exhibit, Fact, Figure,
-    Invariant, Ledger, LedgerRow, Liveness, NodeId, NodeView, Observe, Params, Point, Role, Scale,
-    Series, Tone, Trace, Transition, Tuning, list,
+    Invariant, Ledger, LedgerRow, Liveness, NodeId, NodeView, Observe, Params, PlainName, Point,
+    Role, Scale, Series, Tone, Trace, Transition, Tuning, list,
 };
 
 /// The most positions that the logs show: the last ones, or those from just before the first write that
@@ -71,6 +71,14 @@ impl Observe for SingleLeader {
             latest.map(|entry| entry.value.to_string()),
         )
     }
+    const PLAIN_NAMES: &'static [PlainName] = &[
+        ("acknowledged", Some("writes acknowledged")),
+        ("answered", Some("has the logs of")),
+        ("log", None),
+        ("best", None),
+        ("followed", None),
+        ("clients waiting", None),
+    ];
     fn view(cluster: &Cluster<'_, Self>, node: NodeId) -> NodeView {
         let Some(disk) = cluster.disk(node) else { return NodeView::default() };
         let History { followed, log } = &disk.history;

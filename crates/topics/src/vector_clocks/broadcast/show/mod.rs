@@ -10,7 +10,8 @@ use engine::sim::free_play::FreePlay;
 use engine::sim::scene::{Scene, Seats, Staging};
 use engine::sim::{
     Acted, Assumption, Cell, Cluster, EventMark, Exhibit, Fact, Invariant, Ledger, LedgerRow,
-    Liveness, NodeId, NodeView, Observe, Params, Role, Room, Tone, Trace, Transition, Tuning, list,
+    Liveness, NodeId, NodeView, Observe, Params, PlainName, Role, Room, Tone, Trace, Transition,
+    Tuning, list,
 };
 
 /// The most posts of a node that the table shows: the last ones.
@@ -48,6 +49,8 @@ impl Observe for Broadcast {
             held.map(|post| format!("hold “{}”", post.text)),
         )
     }
+    const PLAIN_NAMES: &'static [PlainName] =
+        &[("C", Some("Lamport clock")), ("V", Some("vector clock")), ("read", Some("posts read"))];
     fn view(cluster: &Cluster<'_, Self>, node: NodeId) -> NodeView {
         let Some(disk) = cluster.disk(node) else { return NodeView::default() };
         let last = disk.read.last().map(|post| format!("“{}”", post.text));

@@ -13,7 +13,8 @@ use engine::sim::scene::{Board, Scene, Seats, Staging};
 use engine::sim::sorted::sort_by_key;
 use engine::sim::{
     Assumption, Cell, Cluster, EventMark, Exhibit, Fact, Invariant, Ledger, LedgerRow, NodeId,
-    NodeView, Observation, Observe, Params, Role, Room, Tone, Trace, Transition, Tuning, list,
+    NodeView, Observation, Observe, Params, PlainName, Role, Room, Tone, Trace, Transition, Tuning,
+    list,
 };
 
 /// The most events of a node that a table shows: the last ones.
@@ -44,6 +45,8 @@ impl Observe for Clocks {
         let mark = EventMark::new(lamport);
         Some(if seen.params().on(SHOW_VECTORS) { mark.below(vector) } else { mark })
     }
+    const PLAIN_NAMES: &'static [PlainName] =
+        &[("C", Some("Lamport clock")), ("V", Some("vector clock")), ("left", None)];
     fn view(cluster: &Cluster<'_, Self>, node: NodeId) -> NodeView {
         let Some(disk) = cluster.disk(node) else { return NodeView::default() };
         let badge = if cluster.params().on(SHOW_VECTORS) {

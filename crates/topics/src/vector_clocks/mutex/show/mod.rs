@@ -11,8 +11,8 @@ use engine::sim::free_play::FreePlay;
 use engine::sim::scene::{Scene, Seats, Staging};
 use engine::sim::{
     Assumption, Cell, Cluster, EventMark, Exhibit, Fact, Invariant, Ledger, LedgerRow, Liveness,
-    NodeId, NodeView, Observation, Observe, Params, Role, RoleKind, Room, Tone, Trace, Transition,
-    Tuning, list,
+    NodeId, NodeView, Observation, Observe, Params, PlainName, Role, RoleKind, Room, Tone, Trace,
+    Transition, Tuning, list,
 };
 
 impl Observe for Mutex {
@@ -43,6 +43,8 @@ impl Observe for Mutex {
     fn mark(seen: &Observation<'_, Self>) -> Option<EventMark> {
         seen.changed(|disk, _| disk.clock).map(EventMark::new)
     }
+    const PLAIN_NAMES: &'static [PlainName] =
+        &[("C", Some("Lamport clock")), ("heard", Some("latest stamp from each"))];
     fn view(cluster: &Cluster<'_, Self>, node: NodeId) -> NodeView {
         let Some(disk) = cluster.disk(node) else { return NodeView::default() };
         let request = disk.request(node);

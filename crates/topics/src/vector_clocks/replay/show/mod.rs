@@ -10,7 +10,7 @@ use engine::sim::free_play::FreePlay;
 use engine::sim::tuning::SIZE;
 use engine::sim::{
     Assumption, Cluster, EventMark, Exhibit, Fact, Import, Invariant, NodeId, NodeView,
-    Observation, Observe, Role, Room, Tone, Trace, Transition, Tuning,
+    Observation, Observe, PlainName, Role, Room, Tone, Trace, Transition, Tuning,
 };
 
 const TUNING: Tuning = Tuning::new(&[SIZE]).counting("host", "hosts", 0);
@@ -39,6 +39,8 @@ impl Observe for Replay {
         let (node, _) = logged(seen)?;
         seen.disk(node).map(|host| EventMark::new(&host.last).below(&host.vector))
     }
+    const PLAIN_NAMES: &'static [PlainName] =
+        &[("C", Some("Lamport clock")), ("V", Some("vector clock"))];
     fn view(cluster: &Cluster<'_, Self>, node: NodeId) -> NodeView {
         let Some(host) = cluster.disk(node) else { return NodeView::default() };
         NodeView::new(format!("events: {}", host.vector.get(node)))

@@ -12,8 +12,8 @@ use engine::sim::free_play::FreePlay;
 use engine::sim::scene::{Scene, Seats, Staging};
 use engine::sim::{
     Actor, Assumption, Cast, Cell, Cluster, EventMark, Exhibit, Fact, Figure, Invariant, Layout,
-    Ledger, LedgerRow, Liveness, NodeId, NodeView, Observe, Params, Role, Tone, Trace, Transition,
-    Tuning,
+    Ledger, LedgerRow, Liveness, NodeId, NodeView, Observe, Params, PlainName, Role, Tone, Trace,
+    Transition, Tuning,
 };
 use std::ops::Range;
 
@@ -51,6 +51,11 @@ impl Observe for Store {
         let (node, versions) = taken_in(seen)?;
         Some(EventMark::new(values(versions)).below(&seen.disk(node)?.siblings.context))
     }
+    const PLAIN_NAMES: &'static [PlainName] = &[
+        ("context", Some("writes seen of each server")),
+        ("seen", Some("versions seen")),
+        ("left", None),
+    ];
     fn view(cluster: &Cluster<'_, Self>, node: NodeId) -> NodeView {
         let Some(Stable { siblings, left, .. }) = cluster.disk(node) else {
             return NodeView::default();
