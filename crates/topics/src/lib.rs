@@ -35,14 +35,12 @@ pub mod github_2018;
 pub mod gossip;
 pub mod leader_election;
 pub mod paxos;
-mod plain_names;
 pub mod queueing_theory;
 pub mod raft_log;
 mod raft_seat;
 pub mod raft_store;
 pub mod rate_limiting;
 pub mod replication;
-mod revisions;
 mod run_history;
 pub mod s3_2008;
 pub mod the_order_that_got_lost;
@@ -52,32 +50,6 @@ pub mod vector_clocks;
 use engine::sim::{Algorithm, Conditions, ENGINE_VERSION, ExhibitKind};
 pub use run_history::{Clients, Object, Workload, exhibited_history, for_judge};
 use std::fmt;
-
-// Other names of the same modules, which programs may use.
-#[doc(hidden)]
-pub use byzantine_faults as byzantine;
-#[doc(hidden)]
-pub use cap_theorem as cap;
-#[doc(hidden)]
-pub use clock_synchronization as clocks;
-#[doc(hidden)]
-pub use common::quorum;
-#[doc(hidden)]
-pub use consistency_models as consistency;
-#[doc(hidden)]
-pub use distributed_locking as locking;
-#[doc(hidden)]
-pub use distributed_snapshots as snapshots;
-#[doc(hidden)]
-pub use distributed_transactions as transactions;
-#[doc(hidden)]
-pub use eight_fallacies as fallacies;
-#[doc(hidden)]
-pub use flp_impossibility as flp;
-#[doc(hidden)]
-pub use queueing_theory as queueing;
-#[doc(hidden)]
-pub use the_order_that_got_lost as web_shop;
 
 /// Topics from this number on belong to pages without a number: outages and deep dives.
 pub const FIRST_UNNUMBERED: u8 = 101;
@@ -176,6 +148,18 @@ catalogue!(list);
 #[cfg(not(test))]
 pub fn topic(number: u8) -> Option<&'static Topic> {
     TOPICS.iter().find(|topic| topic.number == number)
+}
+
+impl Entry {
+    /// The [version](Topic::version) that last changed this algorithm's events; 0 if none did.
+    pub fn events_version(&self) -> u16 {
+        self.algorithm.events_version()
+    }
+    /// What a node's own view calls the field of this name; `None` if it leaves the field out.
+    pub fn plain_name(&self, field: &'static str) -> Option<&'static str> {
+        let listed = self.algorithm.plain_names().iter().find(|(name, _)| *name == field);
+        listed.map_or(Some(field), |(_, words)| *words)
+    }
 }
 
 impl PartialEq for Topic {

@@ -1,0 +1,101 @@
+//! Each node's clock, and a plot of their errors. Between two nodes, also how long the last request and
+//! its answer took.
+
+use super::plot::{plot, rough};
+use crate::clock_synchronization::readings::signed;
+use crate::clock_synchronization::synchronization::spec::invariants::is_server;
+use crate::clock_synchronization::synchronization::spec::truth::Truth;
+use crate::clock_synchronization::synchronization::{Message, Synchronization, time_of_day};
+use crate::common::reach::can_ask;
+use crate::common::scene::{arrived, hue, recent, row, single};
+use crate::common::text::ms;
+use engine::sim::scene::{Board, Drawing, Knob, Level, Piece, Region, Scene, Seat, Seats, Staging};
+use engine::sim::{Choice, Cluster, Event, Flight, NodeId, Tone, Trace};
+
+/// A shorter round trip can't mislead a client by much, and gets no bars.
+const TRIP_US_MIN: i64 = 10_000;
+
+pub fn staging(nodes: u16) -> Staging {
+    let staging = Staging::default().has_knobs(true);
+    match nodes {
+        2 => staging.seats(Seats::Inside(124, 44)).board(Board::Under(112)),
+        _ => staging.seats(Seats::Inside(96, 32)).board(Board::Right(190)),
+    }
+}
+
+pub fn scene(
+    cluster: &Cluster<'_, Synchronization>,
+    truth: &Truth,
+    trace: &Trace,
+    now_us: u64,
+) -> Scene {
+    let mut scene = Scene::default();
+    scene.flows = true;
+    scene.replaces_badges = true;
+    // Read as the true second strikes, a clock ticks once a second, and its last digits are its error.
+    // It is read at each event too, so that no message tells a later time than its sender shows.
+    let event_us = recent(trace).next().map_or(0, |event| event.time_us);
+    let read_us = event_us.max(now_us / 1_000_000 * 1_000_000);
+    for node in cluster.ids() {
+        let Some(setting) = truth.past.setting(node) else { continue };
+        let clock = setting.reading(cluster.params(), now_us);
+        let is_true = is_server(cluster, node) && clock.ahead_us == 0;
+        let shown_us = signed(read_us) + clock.ahead_us;
+        let face = Piece::new(node.0, time_of_day(shown_us), hue(node.0));
+        let face = match is_true {
+            true => face.under("true time").tone(Tone::Pending),
+            false => face.under(rough(clock.ahead_us)),
+        };
+        scene.put(Seat::Node(node), single(face).is_stretched(true));
+        if has_lost_its_sources(cluster, node) {
+            let region = Region::default().nodes([node]).tone(Tone::Pending);
+            scene.regions.push(region.label("synced earlier, now on its own"));
+        }
+        if !clock.is_honest() {
+            scene.harms.push((node, "further off than it claims".to_owned()));
+        }
+    }
+
+    scene.put(Seat::Board, plot(cluster, truth, trace, now_us));
+    if let Some(trips_us) = last_exchange(trace).filter(|_| cluster.nodes() == 2) {
+        scene.drawings.extend(trips(trips_us).map(|bars| (Seat::Board, bars)));
+    }
+
+    let node = NodeId(cluster.nodes() - 1);
+    let label = format!("Set {} ahead by 100 ms", cluster.names().full(node));
+    scene.knobs.push(Knob::Deed(label, Choice::ClockJump { node, by_us: 100_000 }));
+    scene
+}
+
+/// Whether a node counts as synced, although it can reach none of the nodes that gave it the time.
+fn has_lost_its_sources(cluster: &Cluster<'_, Synchronization>, node: NodeId) -> bool {
+    let Some(memory) = cluster.memory(node) else { return false };
+    let can_reach = |source: &NodeId| {
+        can_ask(cluster.world(), node.0..node.0 + 1, &(source.0..source.0 + 1), 1)
+    };
+    let is_synced = memory.claim.is_some() && !memory.exchanges.is_empty();
+    is_synced && !memory.exchanges.keys().any(can_reach)
+}
+
+/// The two ways of an exchange, each against the half that the client assumes.
+fn trips((there_us, back_us): (i64, i64)) -> Option<Drawing> {
+    let whole_us = Some(there_us + back_us).filter(|us| *us >= TRIP_US_MIN)?;
+    let bar = |(what, us): (&str, i64)| {
+        let level = Level::default()
+            .label(format!("the {what} took {}", ms(us)))
+            .says(format!("assumed: {}", ms(whole_us / 2)));
+        (1, level.share(us as f64 / whole_us as f64).threshold(0.5).into())
+    };
+    Some(row([("request", there_us), ("answer", back_us)].map(bar)))
+}
+
+/// How long the last answer's request was under way, and that answer.
+fn last_exchange(trace: &Trace) -> Option<(i64, i64)> {
+    let took =
+        |event: &Event, flight: &Flight| event.time_us.saturating_sub(flight.sent_us).cast_signed();
+    let mut messages = arrived::<Synchronization>(trace);
+    let (answered, answer, _) =
+        messages.find(|(.., message)| matches!(message, Message::Answer { .. }))?;
+    let (asked, request, _) = messages.find(|(event, ..)| event.step == answer.cause)?;
+    Some((took(asked, request), took(answered, answer)))
+}

@@ -1,0 +1,166 @@
+//! A lease that drains, as its holder and as its keeper see it, and the writes that meet the storage's fence.
+
+use super::held;
+use crate::common::scene::{asking, clock_at, dress_messages, pausing, put_some, recent, single};
+use crate::common::text::seconds;
+use crate::distributed_locking::job::{Job, Phase, TTL};
+use crate::distributed_locking::protocol::{Lock, Locked, Memory, storage_at};
+use crate::distributed_locking::spec::clients;
+use crate::distributed_locking::storage::{Attempt, Storage};
+use crate::distributed_locking::token_params::FENCE;
+use engine::sim::scene::{
+    Fill, Knob, Level, Look, Piece, Scene, Seat, Seats, Slots, Staging, Symbol,
+};
+use engine::sim::{Choice, Cluster, NodeId, Status, Tone, Trace};
+
+/// With more nodes than this, a card has room for one drawing only.
+const ROOMY_MAX: u16 = 5;
+/// For how many attempts to write a refusal stays in view, itself included.
+const REFUSAL_LASTS: usize = 3;
+
+pub fn staging(nodes: u16) -> Staging {
+    let seats = if nodes <= ROOMY_MAX { Seats::Inside(140, 66) } else { Seats::Inside(120, 28) };
+    Staging::default().seats(seats).has_knobs(true)
+}
+
+/// The clients and the storage. Each lock adds its keepers.
+pub fn scene<L: Lock>(cluster: &Cluster<'_, Locked<L>>, trace: &Trace, now_us: u64) -> Scene {
+    let (mut scene, at) = (Scene::default(), storage_at::<L>(cluster.nodes()));
+    scene.flows = true;
+    let job = |client: NodeId| Some((client, cluster.memory(client).and_then(Memory::client)?.0));
+    let jobs = Vec::from_iter(clients::<L>(cluster.nodes()).map(NodeId).filter_map(job));
+    dress(&mut scene, cluster, &jobs);
+    for (client, job) in jobs.iter().filter(|(_, job)| job.has_lock()) {
+        // A paused client believes what it believed when it stopped.
+        let paused = recent(trace).find(|event| event.choice() == Some(&Choice::Pause(*client)));
+        let seen_us = paused
+            .filter(|_| cluster.status(*client) == Status::Paused)
+            .map_or(now_us, |event| event.time_us);
+        let clock_us =
+            clock_at(cluster, *client, seen_us).saturating_sub(ignored_us(cluster, *client));
+        let left_us = job.until_us.saturating_sub(clock_us);
+        let label =
+            if cluster.status(*client) == Status::Paused { "lease (it thinks)" } else { "lease" };
+        scene.put(Seat::Node(*client), lease(cluster, *client, left_us).label(label));
+        if cluster.nodes() <= ROOMY_MAX {
+            put_some(&mut scene, *client, work::<L>(*client, job).map(single));
+        }
+    }
+
+    if let Some(storage) = cluster.disk(at).and_then(|disk| disk.storage()) {
+        put_some(&mut scene, at, fence(cluster, storage).map(single));
+        scene.put(Seat::Node(at), counter(cluster, storage));
+        let mut taken = storage.attempts.iter().rev().filter(|attempt| attempt.taken);
+        if let (Some(last), Some(before)) =
+            (taken.next().filter(|last| is_blind(last)), taken.next())
+        {
+            scene.harms.push((
+                at,
+                format!(
+                    "{} erased {}’s update",
+                    cluster.names().short(last.client),
+                    cluster.names().short(before.client)
+                ),
+            ));
+        }
+    }
+    let is_paused = |client: &NodeId| cluster.status(*client) == Status::Paused;
+    let holder = jobs.iter().find(|(_, job)| job.has_lock()).map(|(client, _)| *client);
+    let chosen = jobs.iter().map(|(client, _)| *client).find(is_paused).or(holder);
+    // Before the nodes have started, no client has a job.
+    let starting = clients::<L>(cluster.nodes()).map(NodeId).next().filter(|_| now_us == 0);
+    let first = jobs.first().map(|(client, _)| *client).or(starting);
+    let asks = |client: NodeId| {
+        Knob::Press(asking(format!("{} adds 1", cluster.names().title(client)), client, "add"))
+    };
+    scene.knobs.extend(chosen.map(|client| pausing(cluster, client)).or_else(|| first.map(asks)));
+    scene
+}
+
+/// A client, and each message from it or to it, has the client's color. A symbol shows its role.
+fn dress<L: Lock>(scene: &mut Scene, cluster: &Cluster<'_, Locked<L>>, jobs: &[(NodeId, &Job)]) {
+    for (client, job) in jobs {
+        let symbol = match job.phase {
+            Phase::Idle => None,
+            Phase::Locking => (cluster.status(*client) == Status::Up).then_some(Symbol::Question),
+            _ => Some(Symbol::Padlock),
+        };
+        scene.node_looks.push((*client, Look::default().tone(held(*client).tone).symbol(symbol)));
+    }
+
+    let clients = clients::<L>(cluster.nodes());
+    dress_messages(scene, cluster, |id, _| {
+        let client = [id.from, id.to].into_iter().find(|node| clients.contains(&node.0));
+        Look::default().tone(client.map_or(Tone::Neutral, |client| held(client).tone))
+    });
+}
+
+/// The jumps of a client's time of day that its lease doesn't notice.
+fn ignored_us<L: Lock>(cluster: &Cluster<'_, Locked<L>>, client: NodeId) -> i64 {
+    let world = cluster.world();
+    if L::MONOTONIC { world.clock_us(client).saturating_sub(world.monotonic_us(client)) } else { 0 }
+}
+
+/// What is left of a client's lease, as its keeper sees it.
+pub fn lease<L: Lock>(cluster: &Cluster<'_, Locked<L>>, client: NodeId, left_us: i64) -> Level {
+    let level = Level::default().label("lease").tone(held(client).tone);
+    let ttl_us = cluster.params().us(TTL) as f64;
+    // A lock without a time limit ends in no time that a run could reach.
+    if left_us as f64 > 1_000.0 * ttl_us {
+        return level.says("no limit").share(1.0);
+    }
+    let says = if left_us > 0 { seconds(left_us) } else { "ran out".to_owned() };
+    level.says(says).share(left_us as f64 / ttl_us)
+}
+
+/// The write that a holder has prepared, and its token.
+fn work<L: Lock>(client: NodeId, job: &Job) -> Option<Piece> {
+    let piece = |text: String| Piece::new(0_u8, text, held(client).tone);
+    let token = L::TOKENS.then(|| format!("token {}", job.token));
+    if !matches!(job.phase, Phase::Working | Phase::Sending | Phase::Writing) {
+        return token.map(piece);
+    }
+
+    let write = piece(format!("to write: {} + {}", job.value, job.amount));
+    Some(write.under(token.unwrap_or_default()).fill(Fill::Outline))
+}
+
+/// Whether a write was taken although its client had not read the one before it.
+fn is_blind(attempt: &Attempt) -> bool {
+    attempt.taken && attempt.seen < attempt.found
+}
+
+/// The least token that the storage takes, if it checks tokens and has the room to say so.
+fn fence<L: Lock>(cluster: &Cluster<'_, Locked<L>>, storage: &Storage) -> Option<Piece> {
+    let is_fenced = L::TOKENS && cluster.params().on(FENCE) && storage.fence > 0;
+    let piece = Piece::new(0_u8, format!("needs token ≥ {}", storage.fence), Tone::Neutral);
+    (is_fenced && cluster.nodes() <= ROOMY_MAX).then(|| piece.symbol(Symbol::Shield))
+}
+
+/// The counter, in the color of its last writer. Beside it stands the write that this one erased, or
+/// one that was refused lately.
+fn counter<L: Lock>(cluster: &Cluster<'_, Locked<L>>, storage: &Storage) -> Slots {
+    let names = cluster.names();
+    let written = |id: u8, attempt: &Attempt| {
+        Piece::new(id, format!("count {}", attempt.value), held(attempt.client).tone)
+            .under(format!("from {}", names.short(attempt.client)))
+    };
+    let mut taken = storage.attempts.iter().rev().filter(|attempt| attempt.taken);
+    let last = taken.next();
+    let present = match last {
+        Some(last) => written(0, last).filled_if(!is_blind(last), Fill::Harm),
+        None => Piece::new(0_u8, format!("count {}", storage.value), Tone::Neutral),
+    };
+
+    let erased = taken.next().filter(|_| last.is_some_and(is_blind));
+    let erased = erased.map(|attempt| written(1, attempt).fill(Fill::Struck));
+    let refused = storage.attempts.iter().rev().take(REFUSAL_LASTS).find(|attempt| !attempt.taken);
+    let refused = refused.map(|attempt| {
+        Piece::new(2_u8, "refused", Tone::Bad).under(format!(
+            "{}: token {}",
+            names.short(attempt.client),
+            attempt.token
+        ))
+    });
+    Slots::default().pieces(Vec::from_iter(erased.or(refused).into_iter().chain([present])))
+}

@@ -1,0 +1,92 @@
+//! What each node waits for, whom it suspects, and how patient its mistakes have made it.
+
+use crate::common::quorum::majority;
+use crate::common::scene::{crashing, put_some, single, tally, time_left};
+use crate::common::text::{several, whole_ms};
+use crate::flp_impossibility::chandra_toueg::params::PATIENCE;
+use crate::flp_impossibility::chandra_toueg::rules::coordinator;
+use crate::flp_impossibility::chandra_toueg::rules::detector::Detector;
+use crate::flp_impossibility::chandra_toueg::{Body, ChandraToueg, Phase, Stable, Timer};
+use crate::flp_impossibility::consensus;
+use engine::sim::scene::{Drawing, Knob, Level, Piece, Scene, Seat, Slider, Slots};
+use engine::sim::{Cluster, NodeId, Status, Tone, list};
+
+type Nodes<'a> = Cluster<'a, ChandraToueg>;
+
+pub fn scene(cluster: &Nodes<'_>, now_us: u64) -> Scene {
+    let mut scene = Scene::default();
+    scene.flows = true;
+    scene.harms = consensus::harms(cluster);
+
+    for (node, disk, detector) in cluster.up() {
+        let (crashed, alive): (Vec<NodeId>, Vec<NodeId>) =
+            detector.suspected().partition(|other| cluster.status(*other) == Status::Down);
+        if disk.decided.is_none() {
+            scene.put(Seat::Node(node), awaited(cluster, node, disk, now_us));
+            scene
+                .harms
+                .extend(suspects(cluster, &alive).map(|words| (node, format!("wrongly {words}"))));
+        } else {
+            let crashed = suspects(cluster, &crashed)
+                .map(|words| single(Piece::new(0_u8, words, Tone::Neutral)));
+            put_some(&mut scene, node, patience(cluster, detector).or(crashed));
+        }
+    }
+
+    scene.knobs.push(knob(cluster));
+    scene
+}
+
+/// Crashes the coordinator. Once a node is down, what matters is how long the others wait for it.
+fn knob(cluster: &Nodes<'_>) -> Knob {
+    if cluster.ids().all(|node| cluster.status(node) != Status::Down) {
+        let round = cluster.up().map(|(_, disk, _)| disk.round).max().unwrap_or(1).max(1);
+        return crashing(cluster, coordinator(round, cluster.nodes()));
+    }
+
+    let timeout_ms = cluster.params().value(PATIENCE.index());
+    let slider = Slider::default().label("Timeout").param(PATIENCE.index());
+    Knob::Slider(slider.range((10, timeout_ms.max(1_000), 10)).says(whole_ms(1_000 * timeout_ms)))
+}
+
+/// The coordinator gathers a majority, and the others wait for it until their patience ends.
+fn awaited(cluster: &Nodes<'_>, node: NodeId, disk: &Stable, now_us: u64) -> Drawing {
+    let (nodes, leader) = (cluster.nodes(), coordinator(disk.round.max(1), cluster.nodes()));
+    if leader != node {
+        let left = time_left(cluster, node, Timer::Silence(leader), now_us);
+        let level = Level::default()
+            .label(format!("waits for {}", cluster.names().short(leader)))
+            .tone(Tone::Leader);
+        return level
+            .says(left.map_or_else(String::new, |(us, _)| whole_ms(us)))
+            .share(left.map_or(0.0, |(_, share)| share))
+            .into();
+    }
+    let gathers_replies = disk.phase == Phase::Replies;
+    let votes =
+        disk.inbox.iter().filter(|got| got.round == disk.round).filter_map(|got| match got.body {
+            Body::Estimate { value, .. } if !gathers_replies => {
+                Some(Piece::new(got.from.0, value, Tone::Series(value)))
+            }
+            Body::Ack if gathers_replies => Some(Piece::new(got.from.0, "✓", Tone::Good)),
+            Body::Nack if gathers_replies => Some(Piece::new(got.from.0, "✗", Tone::Bad)),
+            _ => None,
+        });
+    tally(votes, nodes, majority(nodes).into(), if gathers_replies { "replies" } else { "values" })
+        .into()
+}
+
+/// "suspects A, C".
+fn suspects(cluster: &Nodes<'_>, nodes: &[NodeId]) -> Option<String> {
+    let names = nodes.iter().map(|node| cluster.names().short(*node));
+    (!nodes.is_empty()).then(|| format!("suspects {}", list(names, "")))
+}
+
+/// A detector's longest timeout, once it has made mistakes.
+fn patience(cluster: &Nodes<'_>, detector: &Detector) -> Option<Slots> {
+    let mistakes: u32 = detector.opinions.iter().map(|opinion| opinion.mistakes).sum();
+    let longest_us =
+        detector.opinions.iter().map(|opinion| opinion.patience_us(cluster.params())).max()?;
+    let timeout = Piece::new(0_u8, format!("timeout {}", whole_ms(longest_us)), Tone::Neutral);
+    (mistakes > 0).then(|| single(timeout).label(several(mistakes as usize, "false positive")))
+}
