@@ -11,4 +11,5 @@ pub mod memory;
 pub mod page;
 pub mod renewal;
 pub mod students;
+pub mod tab;
 pub mod worker;
