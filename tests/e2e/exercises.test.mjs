@@ -146,7 +146,7 @@ readerTest.slow('a mixed set has five of what a file of progress says is due, an
   await page.goto('./');
   await page.locator('#progress').waitFor();
   await page.getByLabel('A file of progress').setInputFiles({ name: 'progress.json', mimeType: 'application/json', buffer: FILE });
-  await page.getByText('Loaded: 2 things').waitFor();
+  await page.getByText('Loaded: 2 exercises.').waitFor();
   await page.evaluate(() => {
     for (const lesson of ['04-replication', '13-failure-detectors', '20-bloom-filters', '21-queueing-theory']) {
       localStorage.setItem(`faultline.progress.${lesson}`, '{"version":1,"reached":{"any":true}}');

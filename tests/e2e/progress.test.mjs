@@ -1,7 +1,7 @@
 // Progress: kept in the browser, shown on the home page, saved as a file, loaded elsewhere, forgotten and brought back.
 import { PHONE, assertAccessible, openReader, readerTest, shoot } from './harness.mjs';
 import { key, live, openLesson } from './lesson.mjs';
-import { option, question } from './text.mjs';
+import { option, question, unfolded } from './text.mjs';
 
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
@@ -40,6 +40,10 @@ readerTest.slow('the home page begins with where to begin, and then with where t
   await page.goto('');
   const on = page.getByRole('link', { name: 'Go on with Leader election' });
   await on.click();
+  await page.waitForURL(/lessons\/08-leader-election\/$/);
+
+  await openHome(page, { [NAME]: STORED });
+  await on.click();
   await page.waitForURL(/lessons\/08-leader-election\/#experiment-/);
 });
 
@@ -65,15 +69,41 @@ readerTest('progress goes to another browser as a file, and is added to what is 
   const other = await openReader();
   await openHome(other.page, { [NAME]: '{"version":1,"reached":{"figure-8":true},"bets":{},"answers":{"two-of-five":0}}' });
   await load(other.page, saved);
-  await news(other.page).getByText('Loaded: 3 things were new. What was here is unchanged.').waitFor();
+  await news(other.page).getByText(/^Loaded: 2 experiments, 1 bet, and 1 answer\. Where the file/).waitFor();
   // The count is of the cores, and `figure-8` stands in a deep dive.
   assert.match(await says(other.page).textContent(), /^2 of/);
   const kept = await other.page.evaluate((name) => JSON.parse(localStorage.getItem(name)), NAME);
-  assert.equal(kept.answers['two-of-five'], 0, 'an answer of one’s own stays');
+  assert.deepEqual(kept.answers, { 'two-of-five': 1, 'two-of-five:missed': 0 });
   assert.deepEqual(Object.keys(kept.reached).sort(), ['crash', 'figure-8', 'two-leaders']);
   await load(other.page, saved);
   await news(other.page).getByText('It held nothing new.').waitFor();
   await other.close();
+});
+
+readerTest.slow('a right answer and a played bet survive on the page of an assignment, and beside a lesson that is open', async (page, { newPage }) => {
+  const { work } = JSON.parse(await readFile(new URL('../golden/hand-in-v1.json', import.meta.url), 'utf8'));
+  await openHome(page, { [NAME]: '{"version":1,"bets":{"two-leaders":0},"answers":{"two-of-five":0}}' });
+  await openLesson(page);
+
+  const other = await newPage();
+  await other.goto(`assignment/#t=${work.assignment}`);
+  await other.getByLabel('Your name').fill('Ann');
+  await other.getByRole('button', { name: 'Start', exact: true }).click();
+  await other.locator('#work-file').setInputFiles(file(FILE));
+  await other.getByText(/^Loaded: /).waitFor();
+
+  await page.bringToFront();
+  await option(await unfolded(page.locator('[data-question]:not(#question-two-of-five)').first()), 0).click();
+  const kept = await page.evaluate((name) => JSON.parse(localStorage.getItem(name)), NAME);
+  assert.deepEqual([kept.answers['two-of-five'], kept.answers['two-of-five:missed'], kept.bets['two-leaders']], [1, 0, 1]);
+});
+
+readerTest.slow('a file of several megabytes loads as it was saved', async (page) => {
+  await openHome(page, { 'faultline.draft.paxos': JSON.stringify({ version: 1, source: '# a line\n'.repeat(300_000) }) });
+  const saved = await savedBy(page, 'Save it to a file');
+  await page.evaluate(() => localStorage.clear());
+  await load(page, JSON.stringify(saved));
+  await news(page).getByText('Loaded: 1 script.').waitFor();
 });
 
 readerTest.slow('the file carries the route, and a route that is followed here stays', async (page) => {
@@ -90,10 +120,11 @@ readerTest.slow('a file that is no progress is refused with a sentence, and noth
   await openHome(page, { [NAME]: STORED });
   for (const [text, sentence] of [
     ['not a file of ours', /^This file holds no progress\./],
-    ['{"kind":"faultline progress","version":1}', /^This file holds no progress\./],
+    ['{"kind":"faultline progress","version":1}', /^This file of progress was edited or cut short.*missing field `lessons`/],
+    [FILE.replace('true}', 'true,}'), /^This file of progress was edited or cut short.*position \d+/],
+    ['{"kind":"faultline-teaching","version":1}', /^This file holds a teacher’s assignments\./],
     [FILE.replace('faultline progress', 'a shopping list'), /^This file holds no progress\./],
     [FILE.replaceAll('"version":1', '"version":7'), /^This file was saved by a newer version/],
-    ['x'.repeat(2_000_000), /^This file is too large/],
   ]) {
     await load(page, text);
     await news(page).getByText(sentence).waitFor();
@@ -106,7 +137,6 @@ readerTest.slow('a file of progress may be compressed with gzip', async (page) =
   const packed = gzipSync(FILE);
   for (const [bytes, sentence] of [
     [packed.subarray(0, packed.length - 9), /^This gzip file is damaged or was cut short\./],
-    [gzipSync(' '.repeat(20_000_000)), /^This file is too large/],
     [packed, /^Loaded: /],
   ]) {
     await load(page, bytes);
@@ -151,12 +181,7 @@ readerTest.slow('corrupt progress, and that of a later version, harm nothing and
   assert.equal(kept[1], newer);
 });
 
-readerTest.slow('with full storage, a saved file still has the latest sentence and answer', async (page) => {
-  const { work } = JSON.parse(await readFile(new URL('../golden/hand-in-v1.json', import.meta.url), 'utf8'));
-  await page.goto(`assignment/#t=${work.assignment}`);
-  await page.getByLabel('Your name').fill('Ann');
-  await page.getByRole('button', { name: 'Start', exact: true }).click();
-  await page.locator('.checklist').waitFor();
+async function fillStorage(page) {
   await page.evaluate(() => {
     for (let size = 2 ** 23; size >= 1; size /= 2) {
       try {
@@ -164,6 +189,28 @@ readerTest.slow('with full storage, a saved file still has the latest sentence a
       } catch { /* half as much may fit */ }
     }
   });
+}
+
+readerTest.slow('full storage is told as full, also when a file is loaded twice', async (page) => {
+  await openHome(page);
+  await fillStorage(page);
+  for (const text of [FILE, FILE]) {
+    await news(page).evaluate((line) => line.replaceChildren());
+    await load(page, text);
+    await news(page).getByText(/storage for this site is full, so not all of the file could be stored/).waitFor();
+  }
+  await openLesson(page);
+  await option(await question(page, 'two-of-five'), 1).click();
+  await page.getByText('storage for this site is full, so your progress will be lost').waitFor();
+});
+
+readerTest.slow('with full storage, a saved file still has the latest sentence and answer', async (page) => {
+  const { work } = JSON.parse(await readFile(new URL('../golden/hand-in-v1.json', import.meta.url), 'utf8'));
+  await page.goto(`assignment/#t=${work.assignment}`);
+  await page.getByLabel('Your name').fill('Ann');
+  await page.getByRole('button', { name: 'Start', exact: true }).click();
+  await page.locator('.checklist').waitFor();
+  await fillStorage(page);
   await page.locator('.checklist [id^=sentence-]').first().fill('No room for this.');
   assert.match(JSON.stringify(await savedBy(page, 'Save my progress')), /No room for this/);
 

@@ -40,7 +40,7 @@ impl Standing {
 /// The standing in each family that the reader has tried, by its id.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 #[serde(transparent)]
-pub struct Schedule(SortedMap<String, Standing>);
+pub struct Schedule(pub(crate) SortedMap<String, Standing>);
 
 impl Schedule {
     /// Whether no try has counted yet.

@@ -5,6 +5,13 @@
 //! wrote; what it cannot read itself (a later version's, when the site was set back) it leaves as
 //! it is.
 
+mod answer_key;
+mod merge;
+mod news;
+
+pub use answer_key::AnswerKey;
+pub use news::{is_design, news};
+
 use super::LessonData;
 use super::draft::Draft;
 use super::practice::Schedule;
@@ -16,7 +23,7 @@ use serde::{Deserialize, Serialize};
 /// The version that is written.
 pub const VERSION: u32 = 1;
 /// What a file of progress calls itself.
-const KIND: &str = "faultline progress";
+pub const KIND: &str = "faultline progress";
 /// Experiments that joined a core after its release, each with the beginning of its lesson's folder.
 const JOINED_CORES: [(&str, &str); 12] = [
     ("01", "no-stale-read"),
@@ -96,35 +103,18 @@ impl Progress {
         self.reached.insert(id.to_owned(), true).is_none()
     }
 
-    /// Takes over what is new in another: of two bets or answers this one's stays, and of two scores the
-    /// better. Returns how much that was.
+    /// Takes over what is new in another. Of two scores the better stays, of two bets the one that was
+    /// won or else played, and of two answers this one's, since only [`AnswerKey::merge`] knows the
+    /// right one. Returns how many records that has added or changed.
     pub fn absorb(&mut self, other: Progress) -> usize {
-        if self.reached.is_empty() {
-            self.has_grown_core = other.has_grown_core;
-        } else if !other.reached.is_empty() {
-            self.has_grown_core &= other.has_grown_core;
-        }
-
-        let records = other.puzzles.iter().filter(|(key, record)| {
-            self.puzzles.get_or_insert_with((*key).clone(), Record::default).absorb(record)
-        });
-        records.count()
-            + self.practice.absorb(&other.practice)
-            + add(&mut self.reached, other.reached)
-            + add(&mut self.bets, other.bets)
-            + add(&mut self.answers, other.answers)
+        self.merge(&other, &|_, _| false)
     }
-}
 
-fn add<V: Clone>(to: &mut SortedMap<String, V>, from: SortedMap<String, V>) -> usize {
-    let mut count = 0;
-    for (key, value) in from.iter() {
-        if !to.contains_key(key) {
-            to.insert(key.clone(), value.clone());
-            count += 1;
-        }
+    /// Whether the reader has reached a goal, placed a bet, or answered a question. A puzzle has a page
+    /// of its own, and doesn't count.
+    pub fn has_begun_lesson(&self) -> bool {
+        !(self.reached.is_empty() && self.bets.is_empty() && self.answers.is_empty())
     }
-    count
 }
 
 /// A file of progress: that of all lessons, by their folders.

@@ -135,8 +135,15 @@ impl Work {
         if is_named {
             self.name.clone_from(&other.name);
         }
-        let new = other.items.iter().filter(|(key, attempt)| self.item(key).absorb(attempt));
-        new.count() + usize::from(is_named)
+
+        let mut count = usize::from(is_named);
+        for (key, theirs) in other.items.iter() {
+            let own = self.item(key);
+            count += usize::from(own.absorb(theirs));
+            own.is_script_chosen |= theirs.is_script_chosen && own.script == theirs.script;
+            own.is_sentence_deleted |= theirs.is_sentence_deleted && own.sentence.is_empty();
+        }
+        count
     }
 }
 
@@ -153,13 +160,16 @@ impl Attempt {
 
     /// Keeps a file's script beside its own, for the student to choose.
     pub fn offer_script(&mut self, other: &Attempt) {
-        if !other.script.is_empty() {
-            self.loaded = Some(LoadedScript { script: other.script.clone(), passed: other.passed });
-        }
+        let theirs = (!other.script.is_empty())
+            .then(|| LoadedScript { script: other.script.clone(), passed: other.passed });
+        // A choice that is still open, here or in the file, must not give way to a copy of this script.
+        let offers = [theirs.clone(), other.loaded.clone(), self.loaded.take()];
+        self.loaded =
+            offers.into_iter().flatten().find(|offer| offer.script != self.script).or(theirs);
     }
 
-    /// Fills its gaps from another. Of two different sentences, both are kept. Returns whether
-    /// anything was new.
+    /// Fills its gaps from another. Of two different sentences, both are kept, of two bets the one that
+    /// was played, and of two first answers the miss. Returns whether anything was new.
     pub fn absorb(&mut self, other: &Attempt) -> bool {
         let (before, other) = (self.clone(), other.clone());
         let stage = |attempt: &Attempt| {
@@ -167,6 +177,11 @@ impl Attempt {
         };
         if stage(&other) > stage(self) {
             self.exercise = other.exercise;
+        }
+        let is_played_there = self.run.is_empty() && !other.run.is_empty();
+        let was_right_at_once = self.passed && self.first == self.answer;
+        if is_played_there || was_right_at_once {
+            self.first = other.first.or(self.first);
         }
         if self.run.is_empty() {
             (self.run, self.input, self.variant) = (other.run, other.input, other.variant);

@@ -26,7 +26,7 @@ pub struct Content {
     pub glossary: Glossary,
     pub views: BTreeMap<String, Views>,
     fallacies: Option<Lesson>,
-    capstone: Option<(Lesson, Shape)>,
+    pub capstone: Option<(Lesson, Shape)>,
 }
 
 impl Content {

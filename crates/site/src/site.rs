@@ -5,8 +5,8 @@ use crate::pages::page::Page;
 use crate::pages::report::Repository;
 use crate::pages::template::Template;
 use crate::pages::{
-    crawlers, designs, exercises, judge_page, loading, lost, portraits, pseudocode, rules, search,
-    stills, teach, workbench,
+    answer_key, crawlers, designs, exercises, judge_page, loading, lost, portraits, pseudocode,
+    rules, search, stills, teach, workbench,
 };
 use crate::{bundle, splitter, variable, write};
 use faultline::class::Catalog;
@@ -55,6 +55,7 @@ impl Site {
         others.extend(teach::write(&catalog, &repo, folder, &mut program)?);
         others.push(pseudocode::notation_page());
         others.push(lost::page(address.as_deref(), folder)?);
+        answer_key::add(&mut others, &content);
 
         let template = Template::new(&index, address.as_deref(), issues, program)?;
         let mut site = Site {
@@ -142,6 +143,7 @@ impl Site {
         pages.extend(own?.into_iter().flatten());
         pages.extend(designs::pages(&self.content.briefs, &self.repo, &self.folder)?);
         pages.push(judge_page::page(&self.repo)?);
+        answer_key::add(&mut pages, &self.content);
 
         self.write_pages(&pages)?;
         Ok(pages)

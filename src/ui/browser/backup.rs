@@ -1,16 +1,20 @@
 //! Saves all that a browser keeps of a reader's work to a file, and loads such a file.
 
-use crate::lessons::progress::{Backup, NOT_A_BACKUP, Progress};
+use crate::lessons::progress::{self, AnswerKey, Backup, KIND, NOT_A_BACKUP, Progress};
 use crate::lessons::work::Work;
 use crate::sim::sorted::{SortedMap, SortedSet};
-use crate::ui::browser::{files, memory};
+use crate::ui::browser::{files, memory, page};
 use submissions::same;
+use wasm_bindgen::JsCast;
 
 const FILE: &str = "faultline-progress.json";
 const OTHER_SCRIPT: &str =
     "A script in the file differs from your draft. The workbench has it under “Files”.";
 const OTHER_DESIGN: &str =
     "A design in the file differs from your draft. Its page has it as an earlier draft.";
+/// What a teacher's file calls itself.
+const TEACHING: &str = "faultline-teaching";
+const TEACHERS_FILE: &str = "This file holds a teacher’s assignments. Load it on the page for teachers, under “Keep your assignments”.";
 
 /// All of the reader's work.
 pub fn of_all() -> Backup {
@@ -29,7 +33,24 @@ pub fn save() -> Result<&'static str, &'static str> {
 
 /// Adds what a file holds to what is here. Both results are sentences.
 pub fn load(text: &str) -> Result<String, String> {
-    take_in(memory::from_json(text).ok_or(NOT_A_BACKUP)?)
+    take_in(read(text)?)
+}
+
+/// The error is a sentence.
+pub fn read(text: &str) -> Result<Backup, String> {
+    let value = js_sys::JSON::parse(text);
+    let read = value.and_then(|value| Ok(serde_wasm_bindgen::from_value(value)?));
+    read.map_err(|error| {
+        let is_of = |kind: &str| text.contains(&format!("\"{kind}\""));
+        match error.dyn_ref::<js_sys::Error>() {
+            Some(error) if is_of(KIND) => format!(
+                "This file of progress was edited or cut short, so nothing was loaded. Choose it as it was saved, or mend this: {}",
+                String::from(error.message())
+            ),
+            _ if is_of(TEACHING) => TEACHERS_FILE.to_owned(),
+            _ => NOT_A_BACKUP.to_owned(),
+        }
+    })
 }
 
 /// Like [`load`], for a file that has been read.
@@ -40,18 +61,24 @@ pub fn take_in(backup: Backup) -> Result<String, String> {
         let both = memory::load_draft(task).source.zip(draft.source.as_ref());
         both.is_some_and(|(here, there)| here != *there)
     });
-    let remark = |task: &str| if task.starts_with("design-") { OTHER_DESIGN } else { OTHER_SCRIPT };
+    let remark = |task: &str| if progress::is_design(task) { OTHER_DESIGN } else { OTHER_SCRIPT };
     let remarks: SortedSet<&str> = differing.map(|(task, _)| remark(task)).collect();
 
-    let works: Option<usize> =
-        backup.assignments.iter().map(|(id, work)| take_over_work(id, work)).sum();
-    let route = take_over_route(&backup);
-    let count = || Some(works? + route? + take_over_drafts(&backup)? + take_over(backup.lessons)?);
-    let told = match count().ok_or(NO_STORAGE)? {
-        0 => "It held nothing new.".to_owned(),
-        1 => "Loaded: 1 thing was new. What was here is unchanged.".to_owned(),
-        count => format!("Loaded: {count} things were new. What was here is unchanged."),
-    };
+    let before = of_all();
+    // Each part is tried, since what storage refuses is still held while the page is open.
+    let stored = [
+        take_over_works(&backup),
+        take_over_route(&backup),
+        take_over_drafts(&backup),
+        take_over(&backup.lessons),
+    ];
+    if stored.contains(&false) {
+        return Err(format!(
+            "{}, so not all of the file could be stored. Keep the file, and load it again when that is mended.",
+            memory::why_unstored()
+        ));
+    }
+    let told = progress::news(&before, &of_all());
     Ok(remarks.iter().fold(told, |told, remark| format!("{told} {remark}")))
 }
 
@@ -74,55 +101,57 @@ fn check_names(backup: &Backup) -> Result<(), String> {
     Ok(())
 }
 
-/// The sentence for a browser without storage.
-pub const NO_STORAGE: &str = "This browser stores nothing for this site, so there is nowhere to load it to. Allow storage and try again.";
+/// Merges progress into storage; says whether all of it could be stored.
+pub fn take_over(lessons: &SortedMap<String, Progress>) -> bool {
+    // The page writer gives it to the pages that load progress.
+    let place = page::all("[data-answer-key]").pop();
+    let words = place.and_then(|place| place.get_attribute("data-answer-key"));
+    let key = AnswerKey::read(&words.unwrap_or_default());
 
-/// Merges progress into storage. Returns how much was new, or `None` if it cannot be stored.
-pub fn take_over(lessons: SortedMap<String, Progress>) -> Option<usize> {
-    let mut count = 0;
-    for (slug, progress) in lessons.iter() {
+    let mut is_stored = true;
+    for (slug, there) in lessons.iter() {
         let mut here = memory::load(slug);
-        let new = here.absorb(progress.clone());
-        if new > 0 && !memory::save(slug, &here) {
-            return None;
+        // What is here may be only held, after storage has refused it.
+        if key.merge(slug, &mut here, there) > 0 || memory::has_unstored() {
+            is_stored &= memory::save(slug, &here);
         }
-        count += new;
     }
-    Some(count)
+    is_stored
 }
 
 /// The same for the workbench's scripts.
-fn take_over_drafts(backup: &Backup) -> Option<usize> {
-    let mut count = 0;
+fn take_over_drafts(backup: &Backup) -> bool {
+    let mut is_stored = true;
     for (task, draft) in backup.drafts.iter() {
         let mut here = memory::load_draft(task);
-        let new = here.absorb(draft.clone());
-        if new > 0 && !memory::save_draft(task, &here) {
-            return None;
+        if here.absorb(draft.clone()) > 0 || memory::has_unstored() {
+            is_stored &= memory::save_draft(task, &here);
         }
-        count += new;
     }
-    Some(count)
+    is_stored
 }
 
 /// The same for the route. One that the reader follows here stays.
-fn take_over_route(backup: &Backup) -> Option<usize> {
+fn take_over_route(backup: &Backup) -> bool {
     match &backup.route {
-        Some(id) if memory::route().is_none() => memory::choose_route(id).map(|()| 1),
-        _ => Some(0),
+        Some(id) if memory::route().is_none() => memory::choose_route(id).is_some(),
+        _ => true,
     }
 }
 
-/// The same for the work on one assignment. If any is new, that is opened.
-fn take_over_work(id: &str, work: &Work) -> Option<usize> {
-    let mut here = memory::load_work(id).unwrap_or_else(|| Work::new(work.assignment.clone()));
-    let new = here.absorb(work);
-    for (key, attempt) in work.items.iter() {
-        here.item(key).offer_script(attempt);
+/// The same for the work on assignments. Those with anything new are opened.
+fn take_over_works(backup: &Backup) -> bool {
+    let mut is_stored = true;
+    for (id, work) in backup.assignments.iter() {
+        let mut here = memory::load_work(id).unwrap_or_else(|| Work::new(work.assignment.clone()));
+        let is_new = here.absorb(work) > 0;
+        for (key, attempt) in work.items.iter() {
+            here.item(key).offer_script(attempt);
+        }
+        is_stored &= memory::save_work(id, &here);
+        if is_new {
+            memory::assign(id, true);
+        }
     }
-    memory::save_work(id, &here).then_some(())?;
-    if new > 0 {
-        memory::assign(id, true);
-    }
-    Some(new)
+    is_stored
 }

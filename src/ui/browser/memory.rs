@@ -69,6 +69,25 @@ fn storage() -> Option<Storage> {
     page::window()?.local_storage().ok()?
 }
 
+/// Whether the page holds anything that storage has refused.
+pub fn has_unstored() -> bool {
+    UNSTORED.with_borrow(|all| !all.is_empty())
+}
+
+/// Why storage refuses a value, as the beginning of a sentence.
+pub fn why_unstored() -> &'static str {
+    if storage().is_some() {
+        "This browser’s storage for this site is full"
+    } else {
+        "This browser blocks storage for this site"
+    }
+}
+
+/// The sentence for a value that storage has refused. `what` is the reader's word for it.
+pub fn will_be_lost(what: &str) -> String {
+    format!("{}, so your {what} will be lost when you close the page.", why_unstored())
+}
+
 /// Parses JSON; `None` if it is not a valid `T`.
 pub fn from_json<T: DeserializeOwned>(text: &str) -> Option<T> {
     serde_wasm_bindgen::from_value(js_sys::JSON::parse(text).ok()?).ok()
@@ -311,12 +330,11 @@ pub fn has_aside() -> bool {
     aside().next().is_some()
 }
 
-/// Adds the progress that was set aside to what is here; says whether it could.
-pub fn bring_back() -> bool {
+/// Offers each lesson's progress that was set aside to `takes`, and removes what that has taken. Says
+/// whether that was all.
+pub fn bring_back(takes: impl Fn(&SortedMap<String, Progress>) -> bool) -> bool {
     for (name, slug, progress) in aside() {
-        let mut here = load(&slug);
-        here.absorb(progress);
-        if save(&slug, &here) {
+        if takes(&[(slug, progress)].into()) {
             remove(&name);
         }
     }

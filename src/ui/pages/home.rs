@@ -5,7 +5,7 @@ use crate::lessons::demo::DemoPage;
 use crate::lessons::path;
 use crate::lessons::progress::{Outline, Progress, next};
 use crate::sim::sorted::SortedMap;
-use crate::ui::browser::backup::{self, NO_STORAGE, take_over};
+use crate::ui::browser::backup::{self, take_over};
 use crate::ui::browser::{chooser, files, memory, page};
 use crate::ui::pages::outages;
 use gloo::events::EventListener;
@@ -94,10 +94,16 @@ impl Home {
             }
             "undo" => {
                 let forgotten = self.forgotten.borrow_mut().take().unwrap_or_default();
-                let is_back = take_over(forgotten).is_some() && memory::bring_back();
-                let told = if is_back { "It is back." } else { NO_STORAGE };
+                let is_back = take_over(&forgotten) && memory::bring_back(take_over);
                 self.show();
-                tell(told);
+                if is_back {
+                    tell("It is back.");
+                } else {
+                    let why = memory::why_unstored();
+                    tell(&format!(
+                        "{why}, so it is back only while this page is open. Save it to a file."
+                    ));
+                }
                 // The button that had the focus is gone.
                 focus("#progress [data-do=save]");
             }
@@ -201,7 +207,7 @@ impl Home {
         let outlines = if is_on_route { &route } else { &self.outlines };
         let has_begun = is_on_route || !is_empty || last.is_some();
 
-        let way = next(outlines, last.as_deref(), of).filter(|_| has_begun);
+        let way = next(outlines, last.as_deref(), &of).filter(|_| has_begun);
         let way = way.and_then(|(lesson, experiment)| {
             let outline = outlines.get(lesson)?;
             Some((outline, outline.experiments.get(experiment)?))
@@ -211,11 +217,15 @@ impl Home {
             set_hidden(&element, is_for_way_on != way.is_some());
         }
         let Some((outline, (id, title))) = way else { return };
+        // An experiment builds on the text above it, so a lesson that is new opens at its top.
+        let (anchor, title) = match path::stop_in(&outline.slug) {
+            Some(stop) if !of(&outline.slug).has_begun_lesson() => (String::new(), stop.question),
+            _ => (format!("#experiment-{id}"), title.as_str()),
+        };
         if let Some(link) = find("a[data-way=on]") {
             // Addresses are relative to the page, which is at the site's root. The attribute name
             // is a valid one, so this cannot fail.
-            let _ =
-                link.set_attribute("href", &format!("./lessons/{}/#experiment-{id}", outline.slug));
+            let _ = link.set_attribute("href", &format!("./lessons/{}/{anchor}", outline.slug));
             link.set_text_content(Some(&format!("Go on with {}", outline.title)));
         }
         if let Some(line) = find("p[data-way=on]") {

@@ -188,6 +188,10 @@ fn progress(written: &Written<'_>) -> Markup {
                 "it to a file and load it there. Safari deletes it after seven days of browsing "
                 "without a visit to this site, so save a copy before a break."
             }
+            p {
+                "The file leaves out a teacher’s assignments and grading decisions. Save those on "
+                a href="./teach/#keep" { "the page for teachers" } "."
+            }
             div class="progress-acts" {
                 button class="btn" type="button" data-do="save" { "Save it to a file" }
                 button class="btn" type="button" data-do="load" { "Load a file" }

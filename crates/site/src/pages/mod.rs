@@ -1,5 +1,6 @@
 //! Each kind of page, the markup that they share, and the files that they load besides the program.
 
+pub mod answer_key;
 mod blocks;
 pub mod capstone;
 mod conclusion;

@@ -18,8 +18,6 @@ use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
-const NO_STORAGE: &str = "This browser stores nothing for this site, so your design will be lost when you close the page. Copy its link below.";
-
 /// Reach it only through its split point in `src/main.rs`.
 pub fn mount() -> Result<(), String> {
     let root = page::all("#puzzle").pop().ok_or(page::OTHER_VERSION)?;
@@ -118,7 +116,7 @@ impl DesignPage {
         }
 
         if !is_saved {
-            *notice = Some(NO_STORAGE.to_owned());
+            *notice = Some(memory::will_be_lost("design") + " Copy its link below.");
         }
     }
 

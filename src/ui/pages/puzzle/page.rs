@@ -18,8 +18,6 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::Element;
 use yew::prelude::*;
 
-const NO_STORAGE: &str = "This browser blocks storage for this site, so your score will be lost when you close the page.";
-
 /// What the page is given: its lesson, with the first variant's run alone, and the puzzle.
 pub type Data = (LessonData, Puzzle);
 
@@ -161,7 +159,7 @@ impl Component for PuzzlePage {
             let mut merged = memory::load(slug);
             merged.absorb(std::mem::take(&mut desk.progress));
             if !memory::save(slug, &merged) {
-                desk.notice = Some(NO_STORAGE.to_owned());
+                desk.notice = Some(memory::will_be_lost("score"));
             }
             (desk.progress, self.stored) = (merged.clone(), merged);
         }
