@@ -47,6 +47,8 @@ readerTest.slow('an assigned exercise hides its solution, and a second try earns
 
   await student.locator('.checklist a').click();
   await press(student, 'None of them');
+  await student.reload();
+  await eventuallyIs('the pick', () => picked(student).then(String), 'None of them');
   await press(student, 'Check');
   await student.reload();
   await student.locator('.ex-feedback [data-kind=wrong]').waitFor();

@@ -5,6 +5,7 @@ use crate::exercises::{Exercise, Picks, Place, Step, Verdict, Watch};
 use crate::ui::browser::measure::SizeWatch;
 use crate::ui::browser::page;
 use crate::ui::pictures::exercise::{Board, Marks};
+use serde::{Deserialize, Serialize};
 use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
@@ -23,6 +24,26 @@ pub struct Try {
     pub is_first: bool,
 }
 
+/// What the reader has put into a card. Field names are the format of what a tab keeps.
+#[derive(Clone, PartialEq, Default, Serialize, Deserialize)]
+#[serde(default)]
+pub struct Entered {
+    /// One for each blank, or none.
+    pub answers: Vec<String>,
+    /// Whether the card shows its verdict on these answers.
+    pub is_checked: bool,
+    /// Whether any answers were checked, or the solution was seen.
+    pub has_tried: bool,
+}
+
+impl Entered {
+    /// An earlier try. Without answers there was none.
+    pub fn tried(answers: Vec<String>) -> Self {
+        let has_tried = !answers.is_empty();
+        Entered { answers, is_checked: has_tried, has_tried }
+    }
+}
+
 /// Properties of [`Card`]. Another exercise needs another key.
 #[derive(Properties, PartialEq)]
 pub struct CardProps {
@@ -30,9 +51,12 @@ pub struct CardProps {
     pub exercise: Rc<Exercise>,
     /// Is told of every try.
     pub on_try: Callback<Try>,
-    /// An earlier try, which the card opens with.
+    /// What the card opens with.
     #[prop_or_default]
-    pub answers: Vec<String>,
+    pub entered: Entered,
+    /// Is told after each of the reader's inputs.
+    #[prop_or_default]
+    pub on_enter: Callback<Entered>,
     /// Hides the solution and the run.
     #[prop_or_default]
     pub is_assigned: bool,
@@ -79,11 +103,10 @@ impl Component for Card {
     type Properties = CardProps;
 
     fn create(context: &Context<Self>) -> Self {
-        let CardProps { exercise, answers, .. } = context.props();
-        let has_tried = !answers.is_empty();
+        let CardProps { exercise, entered, .. } = context.props();
+        let Entered { mut answers, is_checked, has_tried } = entered.clone();
         let phase =
-            if has_tried { Phase::Checked(exercise.check(answers)) } else { Phase::Answering };
-        let mut answers = answers.clone();
+            if is_checked { Phase::Checked(exercise.check(&answers)) } else { Phase::Answering };
         answers.resize(exercise.blanks.len(), String::new());
 
         Card {
@@ -107,8 +130,16 @@ impl Component for Card {
             }
             Input::GoOn => self.go_on(props),
             Input::Explain(step) => self.explain(props, step),
-            Input::Resize(width) => self.width = width,
+            Input::Resize(width) => {
+                self.width = width;
+                return true;
+            }
         }
+        props.on_enter.emit(Entered {
+            answers: self.answers.clone(),
+            is_checked: matches!(self.phase, Phase::Checked(_)),
+            has_tried: self.has_tried,
+        });
         true
     }
 

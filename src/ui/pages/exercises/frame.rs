@@ -1,14 +1,15 @@
 //! The frame around an exercise's card: it loads the topics, chooses the instances, and counts first
 //! tries. Its head has the level, Your own, and Share.
 
-use super::card::{Card, Try};
+use super::card::{Card, Entered, Try};
 use super::invitation::NOT_LOADED;
+use super::kept::Kept;
 use super::own::{Edit, OwnForm};
 use super::{loading, schedule};
 use crate::class::exercise::Problem;
-use crate::exercises::{Exercise, Family, Instance, practice};
+use crate::exercises::{Exercise, Family, Instance, Verdict, practice};
 use crate::topics::Topic;
-use crate::ui::browser::page;
+use crate::ui::browser::{page, tab};
 use crate::ui::pages::start::Parts;
 use crate::ui::widgets::copy::CopyRow;
 use crate::ui::widgets::markup::{alert, button};
@@ -42,9 +43,23 @@ pub struct FrameProps {
     /// In a mixed set, the button that takes the place of Another.
     #[prop_or_default]
     pub onward: Option<Html>,
+    /// Whether the frame comes into view when it opens.
+    #[prop_or(true)]
+    pub is_asked_for: bool,
     /// Hears whether a try that counted was right.
     #[prop_or_default]
     pub on_counted: Callback<bool>,
+}
+
+impl FrameProps {
+    /// Its name in the tab's storage. A lesson's invitation looks there for the family's id.
+    fn name(&self) -> String {
+        match (&self.linked, &self.onward) {
+            (Some(instance), _) => instance.link(),
+            (None, Some(_)) => format!("{} in a set", self.family.id),
+            (None, None) => self.family.id.to_owned(),
+        }
+    }
 }
 
 /// A frame is drawn again whenever its parent is.
@@ -60,6 +75,7 @@ pub enum Message {
     Another,
     Level(u8),
     Tried(Try),
+    Entered(Entered),
     Toggle(Panel),
     Edit(Edit),
     /// Some time has passed since the edit with this number.
@@ -87,6 +103,19 @@ struct Posed {
     exercise: Rc<Exercise>,
     /// Only a drawn instance counts: the reader may know the answer to any other.
     counts: bool,
+    entered: Entered,
+}
+
+impl Posed {
+    /// Whether the reader would miss it if a fresh instance took its place.
+    fn is_worth_keeping(&self, is_in_set: bool) -> bool {
+        let Entered { answers, is_checked, has_tried } = &self.entered;
+        let is_solved = *is_checked && matches!(self.exercise.check(answers), Verdict::Right);
+        // A set is made of what is due, and so needs a first try at each.
+        let is_over = is_solved || (is_in_set && *has_tried);
+        let has_answer = answers.iter().any(|answer| !answer.is_empty());
+        self.instance.level == 0 || (has_answer && !is_over)
+    }
 }
 
 pub struct Frame {
@@ -103,6 +132,8 @@ pub struct Frame {
     /// How often that form was edited.
     edits: usize,
     is_unstored: bool,
+    /// Whether the tab has refused the reader's work.
+    is_unkept: bool,
     /// Whether the next rendering brings the frame into view.
     wants_view: bool,
 }
@@ -125,7 +156,8 @@ impl Component for Frame {
             own: OwnForm::new(family).filter(|_| offers_own),
             edits: 0,
             is_unstored: false,
-            wants_view: true,
+            is_unkept: false,
+            wants_view: ctx.props().is_asked_for,
         }
     }
 
@@ -136,10 +168,9 @@ impl Component for Frame {
             Message::Loaded(None) => self.content = Content::NotLoaded,
             Message::Loaded(Some(topics)) => {
                 self.topics = topics;
-                match props.linked.clone() {
-                    Some(instance) => self.open_link(instance),
-                    None => self.draw(props),
-                }
+                self.resume(props);
+                self.wants_view = props.is_asked_for;
+                return true;
             }
             Message::Another => self.draw(props),
             Message::Level(level) => {
@@ -149,6 +180,11 @@ impl Component for Frame {
                 self.wants_view = false;
             }
             Message::Tried(attempt) => self.count(props, &attempt),
+            Message::Entered(entered) => {
+                if let Content::Posed(posed) = &mut self.content {
+                    posed.entered = entered;
+                }
+            }
             Message::Toggle(panel) => self.toggle(panel),
             Message::Edit(edit) => self.edit(ctx, edit),
             Message::Paused(edit) if edit == self.edits => self.read_own(),
@@ -158,6 +194,10 @@ impl Component for Frame {
                     self.show(self.pose(instance, false));
                 }
             }
+        }
+        // While the frame loads, the tab has the only copy.
+        if matches!(self.content, Content::Posed(_) | Content::Refused(_)) {
+            self.is_unkept = !self.kept(props).keep(&props.name());
         }
         true
     }
@@ -177,6 +217,8 @@ impl Component for Frame {
                 <div hidden={self.panel == Some(Panel::Own)}>{ self.body(ctx) }</div>
                 if self.is_unstored {
                     <div class="practice-panel">{ alert(NOT_STORED) }</div>
+                } else if self.is_unkept {
+                    <div class="practice-panel">{ alert(tab::NOT_KEPT) }</div>
                 }
             </section>
         }
@@ -197,6 +239,46 @@ impl Frame {
         self.content = Content::Loading;
         ctx.link()
             .send_future(async move { Message::Loaded(loading::topics(parts, &numbers).await) });
+    }
+
+    /// Opens what the reader has left in this tab, or else the link's instance, or a fresh one.
+    fn resume(&mut self, props: &FrameProps) {
+        let Kept { posed, counts, entered, typed, draft } = Kept::recall(&props.name());
+        let read = |link: Option<String>| Instance::from_link(&link?).ok();
+        let left = read(posed).and_then(|instance| self.pose(instance, counts).ok());
+        match (left, props.linked.clone()) {
+            (Some(left), _) => {
+                if counts {
+                    self.level = left.instance.level;
+                }
+                self.show(Ok(Posed { entered, ..left }));
+            }
+            (None, Some(instance)) => self.open_link(instance),
+            (None, None) => self.draw(props),
+        }
+
+        let Some(own) = self.own.as_mut().filter(|_| typed.is_some()) else { return };
+        self.panel = draft.is_some().then_some(Panel::Own);
+        own.resume(read(typed), read(draft));
+        self.read_own();
+    }
+
+    fn kept(&self, props: &FrameProps) -> Kept {
+        let mut kept = Kept::default();
+        if let Content::Posed(posed) = &self.content
+            && posed.is_worth_keeping(props.onward.is_some())
+        {
+            kept.posed = Some(posed.instance.link());
+            kept.counts = posed.counts;
+            kept.entered = posed.entered.clone();
+        }
+        if let Some(own) = &self.own
+            && let Some(typed) = own.typed()
+        {
+            kept.typed = Some(typed.link());
+            kept.draft = (self.panel == Some(Panel::Own)).then(|| own.draft().link());
+        }
+        kept
     }
 
     /// A reader's own text that can't be read opens in the form, where it can be mended.
@@ -244,7 +326,7 @@ impl Frame {
 
     fn pose(&self, instance: Instance, counts: bool) -> Result<Posed, String> {
         let exercise = Rc::new(instance.pose(&self.topics)?);
-        Ok(Posed { instance, exercise, counts })
+        Ok(Posed { instance, exercise, counts, entered: Entered::default() })
     }
 
     fn show(&mut self, posed: Result<Posed, String>) {
@@ -326,6 +408,7 @@ impl Frame {
             Content::Refused(why) => trouble(why, onward.unwrap_or_else(another)),
             Content::Posed(posed) => html! {
                 <Card key={self.seen.len()} exercise={Rc::clone(&posed.exercise)}
+                    entered={posed.entered.clone()} on_enter={link.callback(Message::Entered)}
                     on_try={link.callback(Message::Tried)}>
                     { onward.unwrap_or_else(another) }
                 </Card>

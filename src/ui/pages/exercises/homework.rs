@@ -1,8 +1,9 @@
 //! An exercise of an assignment: the student's own instance, or for the teacher a student's answers.
 
-use super::card::{Card, Try};
+use super::card::{Card, Entered, Try};
 use super::frame::Frame;
 use super::invitation::NOT_LOADED;
+use super::kept::Kept;
 use super::loading;
 use crate::class::assignment;
 use crate::class::exercise::{ANSWERS_PREFIX, ITEM_PREFIX, Problem, read_answers};
@@ -42,18 +43,31 @@ async fn own(parts: &'static Parts, problem: Problem) -> Result<Html, String> {
     }
 
     let exercise = Rc::new(Instance::from_link(&answered.instance)?.pose(&topics)?);
-    let answers = answered.answers.clone();
     let link = answered.instance.clone();
+    let entered = match Kept::recall(&link).entered {
+        unchecked if !unchecked.answers.is_empty() => unchecked,
+        _ => Entered::tried(answered.answers.clone()),
+    };
+    let on_enter = keep_until_checked(link.clone());
     let on_try = Callback::from(move |attempt: Try| record(problem, answered.clone(), attempt));
 
     let card = html! {
-        <Card key={link} {exercise} {answers} {on_try} is_assigned=true>{ back() }</Card>
+        <Card key={link} {exercise} {entered} {on_enter} {on_try} is_assigned=true>{ back() }</Card>
     };
     Ok(html! {
         <>
             { framed(&problem.title(), &name, card) }
             <p>{ "Any try counts, and Check saves it. " }{ for lesson(problem) }</p>
         </>
+    })
+}
+
+/// Checked answers are part of the student's stored work, which another tab may change.
+fn keep_until_checked(name: String) -> Callback<Entered> {
+    Callback::from(move |entered: Entered| {
+        let entered = if entered.is_checked { Entered::default() } else { entered };
+        // The page says that it is Check that saves.
+        Kept { entered, ..Kept::default() }.keep(&name);
     })
 }
 
@@ -86,7 +100,7 @@ async fn handed_in(parts: &Parts, link: &str) -> Result<Html, String> {
     let topics = loading::topics(parts, instance.family.topics).await.ok_or(NOT_LOADED)?;
     let exercise = Rc::new(instance.pose(&topics)?);
 
-    let card = html! { <Card {exercise} {answers} on_try={Callback::<Try>::noop()}/> };
+    let card = html! { <Card {exercise} entered={Entered::tried(answers)} on_try={Callback::<Try>::noop()}/> };
     Ok(html! {
         <>
             { framed(instance.family.title, &name, card) }

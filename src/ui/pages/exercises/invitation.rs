@@ -1,6 +1,6 @@
 //! The prerendered invitations in a lesson's text. A press on one loads the part with the exercises.
 
-use crate::ui::browser::page;
+use crate::ui::browser::{page, tab};
 use crate::ui::pages::start::Parts;
 use gloo::events::EventListener;
 use wasm_bindgen_futures::spawn_local;
@@ -11,11 +11,17 @@ pub const NOT_LOADED: &str =
     "The exercise could not be loaded. Check the connection and try again.";
 /// Marks an invitation that has been pressed, so that a second press opens no second exercise.
 const PRESSED: &str = "data-pressed";
+/// Marks one that has opened by itself, because the tab holds the reader's work on it.
+pub(super) const REOPENED: &str = "data-reopened";
 
 /// Makes the page's invitations work.
 pub fn listen(parts: &'static Parts) {
     for place in page::all("[data-exercise]") {
         let Ok(Some(button)) = place.query_selector("button") else { continue };
+        if place.get_attribute("data-exercise").and_then(|family| tab::recall(&family)).is_some() {
+            page::mark(&place, REOPENED, "");
+            spawn_local(open(parts, place.clone()));
+        }
         let on_press = move |_: &web_sys::Event| spawn_local(open(parts, place.clone()));
         EventListener::new(&button, "click", on_press).forget();
     }

@@ -9,6 +9,7 @@ pub mod card;
 mod frame;
 mod homework;
 pub mod invitation;
+mod kept;
 pub mod loading;
 mod mixed;
 mod own;
@@ -62,7 +63,8 @@ async fn open(parts: &'static Parts, place: Element) -> Option<()> {
     let lessons = vec![place.get_attribute("data-lesson")?];
     loading::styles().await?;
 
-    let props = yew::props!(FrameProps { parts, family, lessons });
+    let is_asked_for = !place.has_attribute(invitation::REOPENED);
+    let props = yew::props!(FrameProps { parts, family, lessons, is_asked_for });
     yew::Renderer::<Frame>::with_root_and_props(place, props).render();
     Some(())
 }

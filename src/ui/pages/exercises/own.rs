@@ -23,6 +23,8 @@ pub struct OwnForm {
     picture: Option<Rc<Exercise>>,
     /// Why the draft can't be read.
     mistake: Option<String>,
+    /// The other questions that can be asked of a draft with a mistake.
+    fitting: Vec<(&'static str, &'static str)>,
     /// Whether the reader has asked to work on the draft in spite of its mistake.
     is_refused: bool,
 }
@@ -48,6 +50,7 @@ impl OwnForm {
             questions: notation.questions.to_vec(),
             picture: None,
             mistake: None,
+            fitting: Vec::new(),
             is_refused: false,
         })
     }
@@ -68,6 +71,26 @@ impl OwnForm {
             let asked = kinds.find(|kind| kind.question == question);
             self.questions.extend(asked.map(|kind| (kind.question, kind.label)));
         }
+    }
+
+    /// The reader's own problem, as they last typed it.
+    pub fn typed(&self) -> Option<&Instance> {
+        self.typed.as_ref()
+    }
+
+    /// What stands in the form.
+    pub fn draft(&self) -> &Instance {
+        &self.draft
+    }
+
+    /// Takes the form back to what [`typed`](Self::typed) and [`draft`](Self::draft) have returned.
+    pub fn resume(&mut self, typed: Option<Instance>, draft: Option<Instance>) {
+        if let Some(draft) = draft {
+            self.start_from(&draft);
+            // That has trimmed the text, and the reader may just have begun a line.
+            self.draft = draft;
+        }
+        self.typed = typed;
     }
 
     /// The picture follows only with [`read`](Self::read).
@@ -95,9 +118,17 @@ impl OwnForm {
     /// Brings the picture and the mistake up to date.
     pub fn read(&mut self, topics: Topics<'_>) {
         self.mistake = None;
+        self.fitting.clear();
         match self.draft.pose_typed(topics) {
             Ok(exercise) => self.picture = Some(Rc::new(exercise)),
-            Err(why) => self.mistake = Some(why),
+            Err(why) => {
+                let Instance { family, question, text, .. } = &self.draft;
+                let others = self.questions.iter().filter(|(id, _)| id != question);
+                let fitting =
+                    others.filter(|(id, _)| family.own(text, id).pose_typed(topics).is_ok());
+                self.fitting.extend(fitting);
+                self.mistake = Some(why);
+            }
         }
     }
 
@@ -146,7 +177,7 @@ impl OwnForm {
                         { other_text }
                     </div>
                 </div>
-                { self.reading() }
+                { self.reading(on_edit) }
             </div>
         }
     }
@@ -163,13 +194,31 @@ impl OwnForm {
         html! { <select class="select" aria-label="Question" {onchange}>{ for options }</select> }
     }
 
+    /// The reader chooses: a slip in one line often leaves a text that fits a question they didn't mean.
+    fn other_questions(&self, on_edit: &Callback<Edit>) -> Option<Html> {
+        let (_, chosen) = self.questions.iter().find(|(id, _)| *id == self.draft.question)?;
+        let offers = self.fitting.iter().map(|&(id, label)| {
+            button(label, on_edit.reform(move |_| Edit::Question(id.to_owned())))
+        });
+        (!self.fitting.is_empty()).then(|| {
+            html! {
+                <div class="own-fitting">
+                    <p>{ "Your text fits another question:" }</p>
+                    <div class="share-row">{ for offers }</div>
+                    <p>{ format!("For “{chosen}”, mend this:") }</p>
+                </div>
+            }
+        })
+    }
+
     /// A mistake is told calmly while the reader types, since most are unfinished lines.
-    fn reading(&self) -> Html {
+    fn reading(&self, on_edit: &Callback<Edit>) -> Html {
         let calm = self.mistake.as_ref().filter(|_| !self.is_refused);
         let stressed = self.mistake.clone().filter(|_| self.is_refused);
         html! {
             <div class="own-reading">
                 <div role="status">
+                    { self.other_questions(on_edit) }
                     if let Some(why) = calm { <p class="notice" data-tone="undecided">{ why }</p> }
                 </div>
                 { for stressed.map(alert) }
