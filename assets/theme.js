@@ -62,6 +62,26 @@
     document.querySelector(on ? ".present-out" : "#tools")?.focus({ preventScroll: true });
     if (!on) scrollTo({ top: place, behavior: "instant" });
   };
+  /**
+   * Makes a change that reflows the text, and keeps what is in the middle of the window there. Browsers don't, if margins change too.
+   * @param {() => void} change
+   */
+  const keepingPlace = (change) => {
+    const middle = innerHeight / 2;
+    const blocks = [...document.querySelectorAll(":is(main, footer) :is(h1, h2, h3, p, li, dt, dd, tr, pre, figure, summary, textarea):not(:is(#playground, .contents) *)")];
+    const shown = blocks.filter((block) => block.checkVisibility()).map((block) => ({ block, box: block.getBoundingClientRect() }));
+    const distance = ({ box }) => Math.max(box.top - middle, middle - box.bottom, 0);
+    // Of nested blocks, the innermost.
+    const nearest = shown.reduce((best, next) => (distance(next) <= distance(best) ? next : best), shown[0]);
+    const isAtTop = scrollY === 0;
+    change();
+    if (isAtTop || !nearest) return;
+
+    const { block, box } = nearest;
+    const share = Math.min(Math.max((middle - box.top) / (box.height || 1), 0), 1);
+    const now = block.getBoundingClientRect();
+    scrollBy({ top: now.top + share * now.height - (box.top + share * box.height), behavior: "instant" });
+  };
   document.addEventListener("DOMContentLoaded", mark);
   addEventListener("keydown", (event) => {
     if (event.key === "Escape" && !event.defaultPrevented && "present" in root.dataset) present(false);
@@ -74,7 +94,7 @@
     if (kind === "panels") root.toggleAttribute("data-panels");
     const next = { theme: isDark() ? "light" : "dark", text: root.dataset.text === "large" ? "auto" : "large" }[kind];
     if (!next) return;
-    apply("faultline." + kind, next);
+    keepingPlace(() => apply("faultline." + kind, next));
     remember("faultline." + kind, next);
     mark();
   });
