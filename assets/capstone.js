@@ -59,6 +59,12 @@
   };
 
   /** @param {Element} tradeoff */
+  const nameChoice = (tradeoff) => {
+    const name = tradeoff.querySelector(":checked + label")?.textContent;
+    if (name) tradeoff.querySelector(".tradeoff-chosen")?.replaceChildren(`Your choice: ${name}`);
+  };
+
+  /** @param {Element} tradeoff */
   const setUp = (tradeoff) => {
     const run = tradeoff.querySelector(".demo");
     const discussion = tradeoff.nextElementSibling;
@@ -69,11 +75,13 @@
     for (const option of tradeoff.querySelectorAll("input")) option.checked ||= answers?.[option.name] === Number(option.value);
     const isChosen = tradeoff.querySelector(":checked") !== null;
     run.inert = !isChosen;
+    nameChoice(tradeoff);
     discussion.open = isChosen || discussion.querySelector(":target") !== null;
 
     tradeoff.querySelector("fieldset")?.addEventListener("change", ({ target }) => {
       if (isStep && target instanceof HTMLInputElement) save(target);
       showDesign();
+      nameChoice(tradeoff);
       run.inert = false;
       // Its scroll margin leaves room for the verdict.
       run.scrollIntoView({ block: "nearest" });

@@ -36,14 +36,14 @@ readerTest('the stage shows its cast, and the verdict waits for the untouched ru
     assert.equal(await discussion(page, 'replicate').getAttribute('open'), null);
 
     await playToVerdict(page, 'replicate');
-    assert.match(await verdicts(page, 'replicate').textContent(), /^Falls short/);
+    assert.match(await verdicts(page, 'replicate').textContent(), /^“W = 1, R = 1” falls short/);
     assert.equal(await discussion(page, 'replicate').getAttribute('open'), '');
     assert.match(await demo(page, 'replicate').locator('.demo-open').getAttribute('href'), /sandbox\/04-replication\/#s=/);
 
     await choose(page, 'replicate', 'W = 2, R = 2');
     await page.locator('[data-run=playing]').waitFor();
     await playToVerdict(page, 'replicate');
-    assert.match(await verdicts(page, 'replicate').textContent(), /^Meets the requirements/);
+    assert.match(await verdicts(page, 'replicate').textContent(), /^“W = 2, R = 2” meets the requirements/);
   });
 
   await demo(page, 'replicate').getByRole('button', { name: 'Crash', exact: true }).click();
@@ -98,7 +98,7 @@ readerTest('the finished design has the last choices, also after a reload and fr
   assert.deepEqual(JSON.parse(buffer).lessons['key-value-store'].answers, { members: 0, replicate: 1, shard: 0 });
   await page.evaluate(() => localStorage.clear());
   await page.locator('input[type=file]').setInputFiles({ name: 'progress.json', mimeType: 'application/json', buffer });
-  await page.getByText('Loaded: 3 things were new.').waitFor();
+  await page.getByText('Loaded: 3 design choices.').waitFor();
   await page.goto(PAGE);
   await check();
 

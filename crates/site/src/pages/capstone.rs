@@ -115,7 +115,10 @@ fn choice(demo: &Demo, tradeoff: &Tradeoff) -> Markup {
                     input type="radio" id=(id) name=(demo.id) value=(index);
                     label for=(id) { (setting.name) }
                     p data-meets[verdict.meets] {
-                        b { @if verdict.meets { "Meets the requirements." } @else { "Falls short." } }
+                        b {
+                            "“" (setting.name) "” "
+                            @if verdict.meets { "meets the requirements." } @else { "falls short." }
+                        }
                         " " (rendered(&verdict.says))
                     }
                 }
@@ -123,6 +126,8 @@ fn choice(demo: &Demo, tradeoff: &Tradeoff) -> Markup {
                     "You have changed this run. Restarting undoes your changes, and gives the original’s verdict."
                 }
             }
+            // In one column, another option may stand right above the run.
+            p class="tradeoff-chosen" aria-hidden="true" {}
             section class="demo" id={ "demo-" (demo.id) } data-demo inert
                 aria-label={ "Demonstration: " (demo.title) }
             {
