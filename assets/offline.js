@@ -1,9 +1,9 @@
-// The page's side of working offline: registers the worker when the page has loaded and is idle, says in the footer what is kept on this
+// The page's side of working offline: registers the worker when the page has loaded and is idle, says in the footer and the menu what is kept on this
 // device, and quietly when a new version is there. The page works without it. Knows no lesson.
 (() => {
   const NEWS_MS = 2000;
-  const [line, note] = ["kept", "fresh"].map((id) => document.getElementById(id));
-  const [says, button] = line.children;
+  const [line, offer, note] = ["kept", "kept-offer", "fresh"].map((id) => document.getElementById(id));
+  const entry = document.querySelector("[popovertarget=kept-offer]");
   // Browsers throw here where a page may store nothing.
   const workers = (() => { try { return navigator.serviceWorker; } catch { return undefined; } })();
 
@@ -17,11 +17,14 @@
       : isBusy ? [`Keeping the whole site on this device: ${megabytes(bytes)} of ${megabytes(bytesOfAll)}.`, "Stop", "stop"]
       : hasFailed ? [`Not all of the site could be kept: connection or space ran out at ${megabytes(bytes)} of ${megabytes(bytesOfAll)}.`, "Try again", "keep all"]
       : [some, `Keep the whole site on this device (${megabytes(bytesOfAll)})`, "keep all"];
-    // Heard when it is over, not at every file.
-    says.setAttribute("aria-busy", String(isBusy));
-    if (says.textContent !== text) says.textContent = text;
-    [button.textContent, button.dataset.ask] = [act, ask];
+    for (const { children: [says, button] } of [line, offer]) {
+      // Heard when it is over, not at every file.
+      says.setAttribute("aria-busy", String(isBusy));
+      if (says.textContent !== text) says.textContent = text;
+      [button.textContent, button.dataset.ask] = [act, ask];
+    }
     line.hidden = false;
+    entry.hidden = false;
     clearTimeout(pulse);
     // A worker that its browser has ended tells no more: asked, it starts again and says how things are.
     if (isBusy) pulse = setTimeout(() => workers.controller?.postMessage("state"), NEWS_MS);
@@ -42,10 +45,14 @@
     look();
     workers.addEventListener("message", ({ data }) => show(data));
     const { active } = await workers.ready;
-    button.addEventListener("click", () => {
-      if (button.dataset.ask === "keep all") navigator.storage?.persist?.();
-      registration.active.postMessage(button.dataset.ask);
-    });
+    for (const { lastElementChild: button } of [line, offer]) {
+      button.addEventListener("click", () => {
+        if (button.dataset.ask === "keep all") navigator.storage?.persist?.();
+        registration.active.postMessage(button.dataset.ask);
+      });
+    }
+    // The menu closes, and takes the focus with it.
+    offer.addEventListener("toggle", ({ newState }) => newState === "open" && offer.lastElementChild.focus());
     if (document.querySelector(".still")?.checkVisibility()) active.postMessage("keep stills");
     active.postMessage("visit");
     // A page that has renewed itself is there before its worker.

@@ -6,15 +6,12 @@
   /** How hosts answer for a file that they lack. S3 says 403 to those who may not list its files. */
   const GONE = [403, 404, 410];
   const RENEWED = "faultline.renewed";
-  const KEEP_ALL = "To use every page offline, press “Keep the whole site on this device” at the "
-    + "bottom of any page while you are online.";
+  const KEEP_ALL = "To keep the whole site, choose “Offline” in the menu while you are online.";
 
   const element = (/** @type {string} */ id) => /** @type {HTMLElement} */ (document.getElementById(id));
   const root = document.documentElement;
   const note = element("missing");
   const banner = element("panic");
-  /** Whether the program could not start. */
-  let isStranded = false;
   let isBusy = false;
 
   /** @type {(worker: ServiceWorker, wanted: ServiceWorkerState) => Promise<boolean>} */
@@ -97,7 +94,7 @@
     }
   };
 
-  /** Whether the footer offers to keep the site. Browsers throw where a page may store nothing. */
+  /** Whether the menu offers to keep the site. Browsers throw where a page may store nothing. */
   const canKeepAll = () => {
     try {
       return Boolean(navigator.serviceWorker.controller) && !("embed" in root.dataset);
@@ -112,28 +109,30 @@
     note.hidden = false;
   };
 
-  const showBanner = (/** @type {string} */ sentence, advice = "") => {
-    element("panic-title").textContent = "A part of this page is missing.";
-    element("panic-advice").textContent = `The text and your work are unharmed. ${advice}`.trim();
-    element("panic-cause").textContent = sentence;
-    element("panic-aside").hidden = true;
-    element("panic-reload").dataset.renew = "";
+  /** For a page without its program. Its text can still be read, so this covers as little as it can. */
+  const showLine = (/** @type {string} */ sentence, { canReload = true } = {}) => {
+    element("stranded-says").textContent = sentence;
+    element("stranded-reload").hidden = !canReload;
     note.hidden = true;
-    banner.hidden = false;
+    element("stranded").hidden = false;
   };
 
   const recover = async () => {
     if (isBusy) return;
     isBusy = true;
     const { gone, isOffline } = await askHost();
-    const say = isStranded ? showBanner : showNote;
+    const isStranded = "stranded" in root.dataset;
+    const say = isStranded ? showLine : showNote;
 
-    if (isOffline) {
+    if (isOffline && isStranded) {
+      showLine("You are offline, so this page has only its text.", { canReload: false });
+      addEventListener("online", () => showLine("You are online again."), { once: true });
+    } else if (isOffline) {
       const advice = canKeepAll() ? KEEP_ALL : "";
-      say("This part could not be loaded: it was not saved on this device. Check the connection.", advice);
+      showNote("This part could not be loaded: it was not saved on this device. Check the connection.", advice);
     } else if (!gone) {
       // A page that runs has said so in the part's place.
-      if (isStranded) say("Its program could not be loaded. Check the connection.");
+      if (isStranded) say("This page’s program could not be loaded. Check the connection.");
     } else if ("unstored" in root.dataset) {
       say("This part needs the new version of the site. Your latest work is not stored, so save it to a file before you reload.");
     } else if (claimRenewal(gone)) {
@@ -158,7 +157,9 @@
 
   addEventListener("faultline:missing", recover);
   addEventListener("faultline:stranded", () => {
-    isStranded = true;
+    root.dataset.stranded = "";
+    // The lab would cover the text.
+    delete root.dataset.lab;
     recover();
   });
   document.addEventListener("click", ({ target }) => {

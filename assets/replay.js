@@ -72,7 +72,7 @@
       },
     });
     if (isLive()) return flush();
-    if (!panic.hidden) return;
+    if (!panic.hidden || "stranded" in document.documentElement.dataset) return;
     live.setAttribute("data-waiting", "");
     if (isPlay) for (const button of live.querySelectorAll(PLAY)) button.setAttribute("aria-busy", "true");
   };
@@ -163,6 +163,7 @@
     stopWaiting();
     flush();
   }).observe(live, { childList: true, attributeFilter: ["data-live"] });
-  // The banner says that the program will not come.
+  // Either says that the program will not come.
+  addEventListener("faultline:stranded", stopWaiting);
   new MutationObserver(stopWaiting).observe(panic, { attributeFilter: ["hidden"] });
 })();

@@ -21,8 +21,7 @@
   };
   addEventListener("error", ({ error }) => broke(error));
   addEventListener("unhandledrejection", ({ reason }) => broke(reason));
-  // If the program is missing, assets/renewal.js checks for a new version of the site before reloading.
-  reload.addEventListener("click", () => "renew" in reload.dataset || location.reload());
+  reload.addEventListener("click", () => location.reload());
   // The home page brings it back (src/ui/browser/memory.rs).
   const setAside = (key) => {
     const value = localStorage.getItem(key);

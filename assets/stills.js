@@ -20,7 +20,10 @@
   const load = async () => {
     const links = /** @type {NodeListOf<HTMLLinkElement>} */ (document.querySelectorAll("link[rel=stylesheet]"));
     const [json, ...css] = await Promise.all(["stills.json", ...[...links].map((link) => link.href)].map(fetchText));
-    return { pictures: JSON.parse(json), styles: await new CSSStyleSheet().replace(css.join("\n")) };
+    // The page has the fonts. WebKit would ask for them again, at addresses relative to the lesson.
+    const rules = css.join("\n").replaceAll(/@font-face\s*\{[^}]*\}/g, "");
+    for (const sheet of sheets) sheet.removeAttribute("data-missing");
+    return { pictures: JSON.parse(json), styles: await new CSSStyleSheet().replace(rules) };
   };
   /** @type {ReturnType<typeof load> | undefined} */
   let loading;
@@ -53,7 +56,6 @@
     root.innerHTML = markup + document.querySelector(".sprite")?.outerHTML;
     for (const table of root.querySelectorAll("table")) narrow(table);
     keepFitted(/** @type {HTMLElement} */ (root.firstElementChild), sheet);
-    sheet.removeAttribute("data-missing");
     near.unobserve(sheet);
   };
 
@@ -62,7 +64,8 @@
       fill(target).catch(() => {
         // The next still that comes near tries again.
         loading = undefined;
-        target.setAttribute("data-missing", "");
+        // All at once, so that the text moves only once.
+        for (const sheet of sheets) sheet.setAttribute("data-missing", "");
       });
     }
   }, { rootMargin: "100% 0px" });

@@ -108,7 +108,7 @@ for (const file of ['program', 'topic']) {
     await key(page, 'Play').click();
     assert.equal(await key(page, 'Play').getAttribute('aria-busy'), 'true');
     fail();
-    await page.locator('#panic').getByText('could not be loaded').waitFor();
+    await page.locator('#stranded').getByText('could not be loaded').waitFor();
     await key(page, 'Play').click();
     assert.equal(await page.locator('#playground[data-waiting], #playground [aria-busy]').count(), 0);
   });

@@ -44,7 +44,7 @@ const offlineTest = withTiers((name, body, { host: at = HOST, ...settings } = {}
 const line = (page) => page.locator('#kept');
 const says = (page, words) => eventually(`the footer says ${words}`, async () => words.test(await line(page).locator('span').textContent()));
 const note = (page) => page.locator('#fresh');
-const cause = (page) => page.locator('#panic-cause');
+const stranded = (page) => page.locator('#stranded');
 /** Visits a lesson and waits until its program is cached. That also covers two sandbox pages, the page of an assignment, and the judge, which exports its histories. */
 async function visit(page, address = LESSON) {
   await page.goto(address);
@@ -170,10 +170,41 @@ offlineTest.release('after its first visit the judge checks a file offline, and 
   await page.getByRole('button', { name: 'Linearizable: holds' }).waitFor();
   await page.goto(LESSON);
   assert.ok(await paragraph(page).isVisible());
-  await eventuallyIs('a sentence', () => cause(page).textContent(), /was not saved on this device/);
-  assert.match(await page.locator('#panic-advice').textContent(), /Keep the whole site on this device/);
-  assert.deepEqual(await page.locator('#panic button:visible').allTextContents(), ['Reload']);
+  await stranded(page).getByText('You are offline').waitFor();
 });
+
+offlineTest.slow('on a phone, a lesson that was not kept has its text under one line, and no empty boxes', async (page, { host }) => {
+  await visit(page);
+  await host.stop();
+  await page.goto('lessons/02-consistency-models/');
+  await stranded(page).getByText('You are offline').waitFor();
+  assert.ok((await stranded(page).boundingBox()).height < 50);
+  await page.locator('.prose > h2').first().scrollIntoViewIfNeeded();
+  await eventuallyIs('the empty places', () => page.locator(':is(.still, #playground, #panic):visible').count(), 0);
+  await stranded(page).getByRole('button', { name: 'Dismiss' }).tap();
+  assert.ok(!(await stranded(page).isVisible()));
+}, TOUCH);
+
+offlineTest.slow('offline, the lab does not cover the text of a lesson that was not kept', async (page, { host }) => {
+  await visit(page);
+  await page.evaluate(() => localStorage.setItem('faultline.lab', 'open'));
+  await host.stop();
+  await page.goto('lessons/02-consistency-models/');
+  await paragraph(page).waitFor();
+});
+
+offlineTest.slow('a phone’s menu keeps the whole site', async (page, { host }) => {
+  await visit(page);
+  await page.getByRole('button', { name: 'Menu' }).tap();
+  await page.getByRole('button', { name: 'Offline' }).tap();
+  await page.locator('#kept-offer').getByRole('button', { name: /^Keep the whole site/ }).tap();
+  await page.locator('#kept-offer').getByText(/^The whole site is kept/).waitFor();
+  await host.stop();
+  await page.goto('lessons/02-consistency-models/');
+  await live(page);
+  await page.locator('.still').first().scrollIntoViewIfNeeded();
+  await page.locator('.still-sheet > div').first().waitFor({ state: 'attached' });
+}, TOUCH);
 
 offlineTest.release('after its first visit the workbench checks a script offline, for any task', async (page, { host }) => {
   await page.goto('workbench/');
@@ -250,7 +281,7 @@ for (const [name, address, works] of [
     assert.ok(response.fromServiceWorker());
     await renewsItself(page);
     await works(page);
-    assert.ok(!(await page.locator('#panic').isVisible()));
+    assert.ok(!(await stranded(page).isVisible()));
     assert.equal(await page.evaluate(() => localStorage.getItem('faultline.progress.16-crdts')), 'mine');
   });
 }
@@ -348,7 +379,7 @@ offlineTest.slow('after a release that lacks a part, the page renews itself only
   page.on('request', (request) => (loads += Number(request.isNavigationRequest())));
   await page.route('**/program-*.wasm', (route) => route.fulfill({ status: 404 }));
   await page.goto(LESSON);
-  await page.locator('#panic').getByText('Reload the page to get it.').waitFor();
+  await stranded(page).getByText('Reload the page to get it.').waitFor();
   await shoot(page, 'part-missing');
   assert.equal(loads, 2);
 }, { serviceWorkers: 'block' });
@@ -390,7 +421,7 @@ offlineTest.slow('a harmed file of the cache is not served: the host’s is, or 
   await plays(page);
   await harm('topic-08.*wasm$');
   await page.reload();
-  await eventually('a sentence', async () => /could not be loaded/.test(await cause(page).textContent()));
+  await stranded(page).getByText('You are offline').waitFor();
   assert.ok(await paragraph(page).isVisible());
 });
 

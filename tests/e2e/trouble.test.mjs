@@ -66,11 +66,12 @@ readerTest.slow('a program that does not arrive leaves the text to read, and a w
   let broken = true;
   await page.route('**/*.wasm', (route) => (broken ? route.abort() : route.continue()));
   await page.goto(LESSON);
-  await banner(page).waitFor();
-  assert.match(await page.locator('#panic-cause').textContent(), /^Its program could not be loaded\. Check the connection\.$/);
+  const line = page.locator('#stranded');
+  await line.getByText('This page’s program could not be loaded. Check the connection.').waitFor();
   assert.ok(await paragraph(page).isVisible());
   broken = false;
-  await reloadBy(page, 'Reload');
+  await line.getByRole('button', { name: 'Reload' }).click();
+  await live(page);
 });
 
 /** The smallest program that breaks: a function of one instruction, `unreachable`. It breaks as a program in Rust does. */
