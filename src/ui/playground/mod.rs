@@ -37,6 +37,7 @@ mod walkthrough;
 mod wires;
 
 use crate::lessons::LessonData;
+use crate::lessons::progress::Progress;
 use crate::lessons::views::Views;
 use crate::scenario::search::task::TaskUpdate;
 use crate::topics::Topic;
@@ -55,9 +56,6 @@ use start::{HiddenBody, Prepared};
 use std::rc::Rc;
 use wires::Wires;
 use yew::prelude::*;
-
-const STORAGE_BLOCKED: &str = "This browser blocks storage for this site, so your progress will be \
-                               lost when you close the page.";
 
 /// Properties of [`Playground`].
 #[derive(Properties)]
@@ -126,6 +124,8 @@ pub struct Playground {
     /// The pseudocode in the text, with the rules that are lit.
     listings: Vec<printed_rules::Listing>,
     embed: embed::Watch,
+    /// The progress as this page last read or stored it.
+    saved: Progress,
     address: address::Watch,
     /// Kept for as long as the playground lives.
     _listeners: Vec<EventListener>,
@@ -182,6 +182,7 @@ impl Component for Playground {
             in_text: following::Shown::default(),
             listings: printed_rules::listings(),
             embed: embed::Watch::default(),
+            saved: memory::load(&lesson.slug),
             address: address::Watch::default(),
             _listeners: listeners,
         };
@@ -307,9 +308,16 @@ impl Playground {
                 for (id, option) in stored.bets.iter() {
                     controller.progress_mut().bets.insert(id.clone(), *option);
                 }
+                // An answer that was given or loaded there is later than one that was left alone here.
+                for (id, answer) in stored.answers.iter() {
+                    if controller.progress().answers.get(id) == self.saved.answers.get(id) {
+                        controller.progress_mut().answers.insert(id.clone(), *answer);
+                    }
+                }
                 controller.progress_mut().absorb(stored);
+                self.saved = controller.progress().clone();
                 if !memory::save(slug, controller.progress()) {
-                    self.wires.act.emit(Action::Notice(Some(STORAGE_BLOCKED.to_owned())));
+                    self.wires.act.emit(Action::Notice(Some(memory::will_be_lost("progress"))));
                 }
             }
             Effect::RememberLab(is_lab) => memory::remember_lab(is_lab),

@@ -5,9 +5,9 @@ use super::session::Session;
 use crate::class::catalog::Kind;
 use crate::class::{Assignment, hand_in};
 use crate::lessons::draft::Draft;
-use crate::lessons::progress::{Backup, NOT_A_BACKUP};
+use crate::lessons::progress::Backup;
 use crate::sim::sorted::SortedMap;
-use crate::ui::browser::{backup, chooser, files, memory, students};
+use crate::ui::browser::{backup, chooser, files, students};
 use crate::ui::widgets::markup::alert;
 use std::rc::Rc;
 use submissions::HAND_IN;
@@ -17,7 +17,7 @@ use yew::prelude::*;
 fn load(session: &Session, text: &str) -> Result<String, String> {
     let file = match text.contains(&format!("\"{HAND_IN}\"")) {
         true => of_hand_in(session, text)?,
-        false => memory::from_json(text).ok_or(NOT_A_BACKUP)?,
+        false => backup::read(text)?,
     };
     let told = backup::take_in(file.clone())?;
     students::ask_to_persist();

@@ -17,8 +17,6 @@ use web_sys::{Element, File};
 use workbench::{Mistake, Task, link};
 use yew::prelude::*;
 
-const NO_STORAGE: &str = "This browser stores nothing for this site, so your script will be lost when you close the page. Save it under \u{201c}Files\u{201d}.";
-
 pub fn mount() -> Result<(), String> {
     let root = page::all("#bench").pop().ok_or(page::OTHER_VERSION)?;
     let own = match root.get_attribute("data-file") {
@@ -223,7 +221,7 @@ impl Wired {
             draft.absorb(there);
         }
         if !memory::save_draft(task, draft) {
-            self.bench.notice = Some(NO_STORAGE.to_owned());
+            self.bench.notice = Some(memory::will_be_lost("script") + " Save it under “Files”.");
         }
         if draft.passed != std::mem::replace(&mut self.stored, draft.clone()).passed {
             mark_passed();
