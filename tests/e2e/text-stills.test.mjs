@@ -86,3 +86,19 @@ readerTest('a laptop neither shows nor fetches the stills', { viewport: LAPTOP }
   assert.equal(await page.locator('.still:visible').count(), 0);
   assert.deepEqual(fetched.filter((address) => address.endsWith('stills.json')), []);
 });
+
+readerTest.slow('stills that do not arrive leave their captions, and come without font rules when they can', { ...PHONE, expected: [/net::ERR_FAILED/] }, async (page) => {
+  await openRoots(page);
+  await page.route(FILE, (route) => route.abort());
+  await openLesson(page);
+  await bringUp(atWork(page));
+  await atWork(page).locator('[data-missing]').waitFor({ state: 'attached' });
+  assert.ok((await atWork(page).boundingBox()).height < 100);
+
+  await page.unroute(FILE);
+  const last = page.locator('.prose > .still').last();
+  await bringUp(last);
+  await picture(last).waitFor({ state: 'attached' });
+  const rules = await picture(last).evaluate((one) => [...one.getRootNode().adoptedStyleSheets[0].cssRules].map((rule) => rule.constructor.name));
+  assert.ok(rules.includes('CSSStyleRule') && !rules.includes('CSSFontFaceRule'));
+});
