@@ -67,9 +67,13 @@ impl TypedValueParser for TaskParser {
     }
 }
 
-/// Prints the address, unless the check shows a mistake in the task.
+/// Prints the address for learners, unless the check shows a mistake in the task.
 pub fn share(Share { task, site }: &Share, output: &Output) -> Status {
     let site = site.trim_end_matches('/');
+    if let Err(why) = task.for_learners() {
+        output.warn(why);
+        return Status::Unreadable;
+    }
     let status = try_out(task, site, output);
     if status == Status::Satisfied {
         output.write(&format!("{site}/{}\n", link::address(task)));
@@ -114,6 +118,9 @@ fn try_out(task: &'static Task, site: &str, output: &Output) -> Status {
         }
         _ => {
             output.warn(match has_solution {
+                true if task.for_learners().is_ok_and(|shared| shared.solution.is_empty()) => {
+                    "The solution passes. The address leaves it out."
+                }
                 true => "The solution passes.",
                 false => "The task has no `SOLUTION`, so nothing shows that it can be passed.",
             });

@@ -35,6 +35,7 @@ pub use mistake::{At, Mistake, did_you_mean};
 pub use node::{Node, Store};
 pub use program::{Call, Host, HostCall, Named, NoHost, Program, Ran, Sharing, Signature};
 pub use reordering::{DictOrder, Reordering};
+pub use syntax::outline::{Part, outline};
 pub use value::Value;
 
 /// The version of the language. What loads in one version loads and does the same in all later

@@ -3,13 +3,14 @@
 //! ```text
 //!   format 1   #w= base64url( 1: u8 · checksum: u32 · deflate(postcard(Body)) )
 //!   format 2   the same with 2, for a task that is a file: `task` has its source, not its name
+//!   format 3   as 2, for a file without its solution: postcard(Body) · postcard(digest: u64)
 //! ```
 //!
 //! A link comes from a stranger: its length is checked before it is read, and again while it is
 //! inflated. Every format keeps its decoder, and has golden links.
 
 use crate::limits::SOURCE_BYTES_MAX;
-use crate::{Run, Task};
+use crate::{Mistake, Run, Task};
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use engine::sim::hash::stable_hash;
@@ -21,6 +22,7 @@ use serde::{Deserialize, Serialize};
 pub const PREFIX: &str = "#w=";
 const FORMAT: u8 = 1;
 const FORMAT_WITH_FILE: u8 = 2;
+const FORMAT_WITH_CUT_FILE: u8 = 3;
 const CHARS_MAX: usize = 131_072;
 const INFLATED_BYTES_MAX: usize = 2 * SOURCE_BYTES_MAX + 170_000;
 const DAMAGED: &str =
@@ -53,17 +55,25 @@ fn checksum(bytes: &[u8]) -> [u8; 4] {
     (stable_hash(bytes) as u32).to_le_bytes()
 }
 
-/// The fragment, with its [`PREFIX`], that opens this script and this run.
+/// The fragment, with its [`PREFIX`], that opens this script and this run. It has the task
+/// [for learners](Task::for_learners), or the whole file if that can't do without its solution.
 pub fn encode(task: &Task, source: &str, run: Option<Run>) -> String {
+    let task = task.for_learners().unwrap_or(task);
     let body = Body {
         task: task.file.map_or(task.id, |file| &file.source),
         language: python::VERSION,
         source,
         run,
     };
-    let format = if task.file.is_some() { FORMAT_WITH_FILE } else { FORMAT };
+    let (format, plain) = match task.file {
+        None => (FORMAT, postcard::to_allocvec(&body)),
+        Some(file) if file.is_cut() => {
+            (FORMAT_WITH_CUT_FILE, postcard::to_allocvec(&(body, file.digest)))
+        }
+        Some(_) => (FORMAT_WITH_FILE, postcard::to_allocvec(&body)),
+    };
     // Writing to memory does not fail.
-    let packed = compress_to_vec(&postcard::to_allocvec(&body).unwrap_or_default(), 9);
+    let packed = compress_to_vec(&plain.unwrap_or_default(), 9);
     format!(
         "{PREFIX}{}",
         URL_SAFE_NO_PAD.encode([&[format], &checksum(&packed)[..], &packed].concat())
@@ -81,17 +91,22 @@ pub fn decode(text: &str) -> Result<Link, String> {
     let (_, encoded) = text.split_once(PREFIX).ok_or("This is not a link to a script.")?;
     let bytes = URL_SAFE_NO_PAD.decode(encoded).map_err(|_| DAMAGED)?;
     let (&[format, ref sum @ ..], packed) = bytes.split_first_chunk::<5>().ok_or(DAMAGED)?;
-    if ![FORMAT, FORMAT_WITH_FILE].contains(&format) || *sum != checksum(packed) {
-        return Err(if format > FORMAT_WITH_FILE { NEWER } else { DAMAGED }.to_owned());
+    if !(FORMAT..=FORMAT_WITH_CUT_FILE).contains(&format) || *sum != checksum(packed) {
+        return Err(if format > FORMAT_WITH_CUT_FILE { NEWER } else { DAMAGED }.to_owned());
     }
     let plain = decompress_to_vec_with_limit(packed, INFLATED_BYTES_MAX)
         .map_err(|_| "This link holds more than a script and a run can be.")?;
-    let Body { task, language, source, run } = postcard::from_bytes(&plain).map_err(|_| DAMAGED)?;
+    let (Body { task, language, source, run }, rest) =
+        postcard::take_from_bytes(&plain).map_err(|_| DAMAGED)?;
+    let mistaken = |all: Vec<Mistake>| format!("The task of this link has a mistake. {}", all[0]);
     let task = match format {
         _ if language > python::VERSION => return Err(NEWER.to_owned()),
         FORMAT => Task::by_id(task).ok_or(NEWER)?,
-        _ => Task::from_file(task)
-            .map_err(|all| format!("The task of this link has a mistake. {}", all[0]))?,
+        FORMAT_WITH_FILE => Task::from_file(task).map_err(mistaken)?,
+        _ => {
+            let digest = postcard::from_bytes(rest).map_err(|_| DAMAGED)?;
+            Task::from_cut_file(task, digest).map_err(mistaken)?
+        }
     };
     Ok(Link { task, source: source.to_owned(), run })
 }

@@ -208,9 +208,10 @@ impl Task {
         crate::TASKS.iter().find(|task| task.id == id)
     }
 
-    /// A hash of its file, which tells two tasks of one title apart; 0 if it is built in.
+    /// A hash of its file, which tells two tasks of one title apart; 0 if it is built in. It is that
+    /// of the whole file, also where a link has left out the solution.
     pub fn digest(&self) -> u64 {
-        self.file.map_or(0, |file| engine::sim::hash::stable_hash(file.source.as_bytes()))
+        self.file.map_or(0, |file| file.digest)
     }
 
     /// The first line of the handler of each request, and what the request asks for.

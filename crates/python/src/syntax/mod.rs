@@ -5,6 +5,7 @@ mod exceptions;
 mod expressions;
 mod lexer;
 mod module;
+pub mod outline;
 mod parser;
 mod patterns;
 mod statements;

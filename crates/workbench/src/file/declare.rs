@@ -46,6 +46,15 @@ const ASKS_MAX: usize = 4;
 const TITLE_CHARS_MAX: usize = 60;
 const NUMBER_MAX: i64 = 1_000_000_000;
 
+/// Whether the workbench reads a constant or a function of this name, in some format.
+pub fn is_read(name: &str) -> bool {
+    CONSTANTS.contains(&name)
+        || CONSTANTS_OF_2.contains(&name)
+        || ["REVISION", "workload", "allowed"].contains(&name)
+        || name.starts_with("invariant_")
+        || name.starts_with("eventually_")
+}
+
 struct Reader<'a>(&'a Program);
 
 /// A name that Python and the workbench allow for a function or a parameter.
@@ -438,7 +447,7 @@ fn kept<T>(mistakes: &mut Vec<Mistake>, read: Result<T, Mistake>) -> Option<T> {
     read.map_err(|mistake| mistakes.push(mistake)).ok()
 }
 
-pub fn task(source: String, program: Program) -> Result<&'static Task, Vec<Mistake>> {
+pub fn task(source: String, digest: u64, program: Program) -> Result<&'static Task, Vec<Mistake>> {
     let (file, mut mistakes) = (Reader(&program), Vec::new());
     // What else is wrong with a file of another format can't be known.
     file.format().map_err(|mistake| vec![mistake])?;
@@ -520,6 +529,7 @@ pub fn task(source: String, program: Program) -> Result<&'static Task, Vec<Mista
         let (hunt, search) = budgets(&assumptions);
         let file = TaskFile {
             source,
+            digest,
             brief: paragraphs(brief?),
             hints: hints?,
             announcements: announcements?,

@@ -4,6 +4,7 @@ mod declare;
 mod judge;
 mod linearizable;
 mod proof;
+mod solution;
 mod workload;
 
 pub(crate) use self::judge::{Finding, Given};
@@ -11,6 +12,7 @@ pub(crate) use self::linearizable::explain;
 pub(crate) use self::workload::Workload;
 use crate::script::locked;
 use crate::{Mistake, Task};
+use engine::sim::hash::stable_hash;
 use python::Program;
 use std::sync::Mutex;
 
@@ -56,9 +58,18 @@ pub struct TaskFile {
     pub announcements: Vec<(&'static str, Vec<&'static str>)>,
     /// From 1. It rises when scripts that passed an earlier file of this title may fail.
     pub revision: u8,
+    /// See [`Task::digest`].
+    pub(crate) digest: u64,
     /// All that its promises take.
     pub(crate) taken: Vec<Given>,
     program: Program,
+}
+
+impl TaskFile {
+    /// Whether a solution was taken out of it.
+    pub(crate) fn is_cut(&self) -> bool {
+        self.digest != stable_hash(self.source.as_bytes())
+    }
 }
 
 impl Task {
@@ -86,17 +97,26 @@ impl Task {
     ///
     /// A task lives forever. Each is kept once, however often its file is read.
     pub fn from_file(source: &str) -> Result<&'static Task, Vec<Mistake>> {
+        Task::read(source, None)
+    }
+
+    /// The same for what is left of the file with this digest, once its solution is taken out.
+    pub(crate) fn from_cut_file(source: &str, digest: u64) -> Result<&'static Task, Vec<Mistake>> {
+        Task::read(source, Some(digest))
+    }
+
+    fn read(source: &str, digest: Option<u64>) -> Result<&'static Task, Vec<Mistake>> {
         static READ: Mutex<Vec<&'static Task>> = Mutex::new(Vec::new());
         let source =
             source.trim_start_matches('\u{feff}').replace("\r\n", "\n").replace('\r', "\n");
+        let digest = digest.unwrap_or_else(|| stable_hash(source.as_bytes()));
+        let is_it = |file: &TaskFile| file.digest == digest && file.source == source;
         let mut read = locked(&READ);
-        if let Some(known) =
-            read.iter().find(|task| task.file.is_some_and(|file| file.source == source))
-        {
+        if let Some(known) = read.iter().find(|task| task.file.is_some_and(is_it)) {
             return Ok(known);
         }
         let program = Program::load_yielding(&source, &workload::HOST, 0)?;
-        let task = declare::task(source, program)?;
+        let task = declare::task(source, digest, program)?;
         read.push(task);
         Ok(task)
     }

@@ -50,7 +50,7 @@ fn a_link_survives_wrapping_and_every_change_of_it_is_noticed() {
                 .is_err()
         );
     }
-    assert!(link::decode("#w=AwAAAAAA").err().unwrap().contains("newer version"));
+    assert!(link::decode("#w=BAAAAAAA").err().unwrap().contains("newer version"));
 }
 
 #[test]

@@ -20,6 +20,7 @@ mod parallel;
 mod proofs;
 mod raft;
 mod shown;
+mod solutions;
 mod subtle;
 mod tools;
 mod workloads;
