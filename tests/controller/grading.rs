@@ -71,7 +71,7 @@ fn a_class_is_graded_by_what_replays_and_not_by_what_it_claims() {
         let attempt = work.item(CRASH);
         (attempt.run, attempt.first, attempt.sentence) =
             (run.to_owned(), Some(first), sentence.to_owned());
-        (work.item(TASK).script, work.item(TASK).passed) = (script.to_owned(), true);
+        script.clone_into(&mut work.item(TASK).script);
         work
     };
     let mut ann = student("Ann", &run, bet, ids.solution, "Timeouts differ.");
@@ -80,6 +80,7 @@ fn a_class_is_graded_by_what_replays_and_not_by_what_it_claims() {
     ann.item(OUTAGE).steps.clone_from(&offers[3].steps);
     let mut ben = student("Ben", &run, bet ^ 1, ids.starter, "timeouts differ");
     (ben.item(QUESTION).first, ben.item(QUESTION).answer) = (Some(right ^ 1), Some(right ^ 1));
+    ben.item(TASK).passed = true;
     let cy = student("=Cy", &link::encode(&old).unwrap(), bet ^ 1, "def broken(", "");
     let di = student("Di", "", bet, &format!("# Mine\n{}", ids.solution), "");
     let mut book = book(&assignment, &[&ann, &ben, &cy, &di].map(hand_in::write));
@@ -87,7 +88,7 @@ fn a_class_is_graded_by_what_replays_and_not_by_what_it_claims() {
     assert_eq!(book.replays().len(), 2, "two students have the same run");
 
     let table = graded(&mut book);
-    assert_eq!(signs(&table), ["?–✗––", "✓✓✓✗–", "✓✗✗––", "––✓––"]);
+    assert_eq!(signs(&table), ["?–✗––", "✓✓✓✗–", "✓✗?––", "––✓––"]);
     let flags = |row: usize, item: usize| table.rows[row].cells[item].flags.join(" ");
     assert_eq!(
         [flags(1, 0), flags(1, 2), flags(0, 0), flags(3, 0)],
@@ -112,7 +113,7 @@ fn a_class_is_graded_by_what_replays_and_not_by_what_it_claims() {
         "{}",
         line(&table)
     );
-    book.decisions.insert(table.rows[0].cells[0].id.clone(), true);
+    book.decisions.decide(&table.rows[0].cells[0].id, Some(true));
     assert!(line(&book.table()).contains(r#""graded",1,1,0,0,0,0,"#));
 }
 
@@ -240,6 +241,26 @@ fn a_name_keeps_its_variant_and_a_class_gets_all_of_them() {
     let mut counts = [0; 12];
     (0..120).for_each(|number| counts[puzzle.variant(&format!("Student {number}")).unwrap()] += 1);
     assert!(counts.iter().all(|count| (3..=20).contains(count)), "{counts:?}");
+}
+
+#[test]
+fn a_stored_assignment_keeps_its_solution_and_its_new_link_has_none() {
+    let stored = Assignment::decode(include_str!("../golden/assignment-v1-solution.txt")).unwrap();
+    let opened = |assignment: &Assignment| {
+        let offer = catalog().resolve(assignment).remove(0);
+        let task = workbench::link::decode(&offer.fragment).unwrap().task;
+        assert!(offer.is_task((task.id, task.digest())));
+        task
+    };
+    let renewed = grading::without_solutions(stored.clone()).unwrap();
+    assert!(!opened(&stored).solution.is_empty() && opened(&renewed).solution.is_empty());
+    assert_eq!(grading::without_solutions(renewed.clone()).unwrap(), renewed);
+
+    let mut work = work(&stored, "Ann");
+    opened(&stored).solution.clone_into(&mut work.item(&stored.items[0].what.key()).script);
+    for own in [&stored, &renewed] {
+        assert_eq!(signs(&graded(&mut book(own, &[hand_in::write(&work)]))), ["✓"]);
+    }
 }
 
 #[test]

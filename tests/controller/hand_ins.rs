@@ -116,7 +116,7 @@ fn a_decision_does_not_reach_a_namesake() {
         inbox.add(file, hand_in::write(&begun(&week()).work).as_bytes()).unwrap();
     }
     let mut book = Gradebook::new(&catalog(), week(), &inbox.files);
-    book.decisions.insert(book.table().rows[0].cells[0].id.clone(), true);
+    book.decisions.decide(&book.table().rows[0].cells[0].id, Some(true));
     assert_eq!(book.table().rows.iter().map(|row| row.points()).collect::<Vec<_>>(), [1, 0]);
 }
 

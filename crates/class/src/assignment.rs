@@ -8,6 +8,7 @@
 //! golden links.
 
 use engine::sim::hash::stable_hash;
+use lessons::work::Work;
 use miniz_oxide::deflate::compress_to_vec;
 use miniz_oxide::inflate::decompress_to_vec_with_limit;
 use scenario::base64;
@@ -94,6 +95,15 @@ impl What {
         }
     }
 
+    /// Whether both set the same work. One task's file has several links: with and without its
+    /// solution, and from different releases.
+    pub fn is_same(&self, other: &What) -> bool {
+        match (self, other) {
+            (What::Task { digest, .. }, What::Task { digest: other, .. }) => digest == other,
+            _ => self == other,
+        }
+    }
+
     /// The name under which work on it is stored.
     pub fn key(&self) -> String {
         match self {
@@ -111,7 +121,7 @@ fn checksum(bytes: &[u8]) -> [u8; 4] {
 impl Assignment {
     /// Adds an item at the end, unless it is there. The error is a sentence.
     pub fn add(&mut self, what: What) -> Result<(), String> {
-        if self.position(&what.key()).is_some() {
+        if self.find(&what).is_some() {
             return Ok(());
         }
         if self.items.len() >= ITEMS_MAX {
@@ -126,6 +136,26 @@ impl Assignment {
         self.items.iter().position(|item| item.what.key() == key)
     }
 
+    /// The index of the item that [is the same](What::is_same).
+    pub fn find(&self, what: &What) -> Option<usize> {
+        self.position(&what.key())
+            .or_else(|| self.items.iter().position(|item| item.what.is_same(what)))
+    }
+
+    /// Gives the items that another assignment shares with this one the links and keys that they have
+    /// here, there and in the work that was done for it.
+    pub fn align(&self, other: &mut Assignment, work: &mut Work) {
+        for item in &mut other.items {
+            let Some(own) = self.find(&item.what).map(|index| &self.items[index].what) else {
+                continue;
+            };
+            if let Some(attempt) = work.items.remove(&item.what.key()) {
+                work.items.insert(own.key(), attempt);
+            }
+            item.what.clone_from(own);
+        }
+    }
+
     /// The question that the item with this key asks.
     pub fn asks(&self, key: &str) -> Option<&str> {
         self.items[self.position(key)?].asks.as_deref()
@@ -133,7 +163,7 @@ impl Assignment {
 
     /// Whether another has the same items, in any order and with any title, note, and questions.
     pub fn has_same_items(&self, other: &Assignment) -> bool {
-        let is_shared = |item: &Item| other.items.iter().any(|one| one.what == item.what);
+        let is_shared = |item: &Item| other.find(&item.what).is_some();
         self.items.len() == other.items.len() && self.items.iter().all(is_shared)
     }
 

@@ -26,7 +26,6 @@ pub struct Catalog {
     /// Ready assignments. The first is for one evening, and the others are the weeks of a course.
     pub plans: Vec<Assignment>,
     /// What older assignments may have, and new ones cannot: earlier revisions of tasks.
-    #[serde(default)]
     pub retired: Vec<Offer>,
 }
 
@@ -51,11 +50,11 @@ pub struct Offer {
     /// For a task that is a file, a hash of that. Two files may have the same id.
     pub digest: u64,
     /// For a retired task, the digest of the stricter file that replaces it. A pass of that counts.
-    #[serde(default)]
     pub newer_digest: Option<u64>,
     /// For a task that is a file, the fragment that holds the file, unless `fragment` does.
-    #[serde(default)]
     pub file: Option<String>,
+    /// For a task, what its brief demands and its check can't see, in sentences for the teacher.
+    pub unchecked: Option<String>,
     /// How long it takes, with the reading that leads up to it.
     pub minutes: u32,
     /// Whether it belongs to a lesson's core.
@@ -70,7 +69,6 @@ pub struct Offer {
     pub steps: Vec<String>,
     /// For an exercise with several kinds of question, an offer for each. Teachers choose among these,
     /// and the exercise as a whole is there for the assignments that have it.
-    #[serde(default)]
     pub choices: Vec<Offer>,
 }
 
@@ -238,17 +236,7 @@ impl Offer {
         Some(solved.filter(|index| *index < VARIANTS).unwrap_or(of_name))
     }
 
-    /// What a student's run must do.
-    pub fn criterion(&self, name: &str) -> Option<&Criterion> {
-        self.criteria.get(self.variant(name).unwrap_or(0))
-    }
-
-    /// Where a student does it, relative to the site's root.
-    pub fn address(&self, name: &str) -> String {
-        self.address_at(self.variant(name))
-    }
-
-    /// The same for a given variant.
+    /// Where a student with this variant does it, relative to the site's root.
     pub fn address_at(&self, variant: Option<usize>) -> String {
         match variant {
             Some(index) => format!("{}#v={}", self.page, index + 1),
@@ -257,10 +245,6 @@ impl Offer {
     }
 
     /// What plays a student's run of it.
-    pub fn address_of_run(&self, name: &str, run: &str) -> String {
-        self.address_of_run_at(self.variant(name), run)
-    }
-
     pub(crate) fn address_of_run_at(&self, variant: Option<usize>, run: &str) -> String {
         match self.kind {
             Kind::Puzzle => format!("{}&s={run}", self.address_at(variant)),

@@ -77,7 +77,9 @@ impl Checklist {
         if !person::is_same(&other.name, &self.work.name) {
             return;
         }
-        let theirs = Assignment::decode(&other.assignment).unwrap_or_default();
+        let mut theirs = Assignment::decode(&other.assignment).unwrap_or_default();
+        let mut other = other.clone();
+        self.assignment.align(&mut theirs, &mut other);
 
         for Offer { key, .. } in &self.offers {
             let Some(mut attempt) = other.items.get(key).cloned() else { continue };
@@ -176,9 +178,7 @@ impl Checklist {
                     };
                     attempt.steps = offer.steps.iter().filter(is_seen).cloned().collect();
                 }
-                Kind::Task if !attempt.passed => {
-                    draft(id).source.into_iter().for_each(|source| attempt.script = source);
-                }
+                Kind::Task if !attempt.passed => take_script(offer, &draft(id), attempt),
                 Kind::Task | Kind::Challenge | Kind::Exercise | Kind::Gone => {}
             }
             attempt.loaded.take_if(|loaded| loaded.script == attempt.script);
@@ -226,6 +226,20 @@ impl Checklist {
     /// How many items are done.
     pub fn done(&self) -> usize {
         self.lines().filter(Line::is_done).count()
+    }
+}
+
+/// The last script that has passed the item's check, even before it was assigned, or else the draft.
+fn take_script(offer: &Offer, draft: &Draft, attempt: &mut Attempt) {
+    if let Some(source) = &draft.source {
+        attempt.script.clone_from(source);
+    }
+    if let Some((digest, script)) = draft.last_pass()
+        && offer.is_task((&offer.id, digest))
+        && (!attempt.is_script_chosen || script == attempt.script)
+    {
+        script.clone_into(&mut attempt.script);
+        attempt.passed = true;
     }
 }
 

@@ -28,7 +28,6 @@ pub struct Criterion {
     /// As the text of a link.
     pub(crate) start: String,
     /// The starts of earlier releases, which count as well.
-    #[serde(default)]
     pub(crate) former_starts: Vec<String>,
     pub(crate) aim: Aim,
 }

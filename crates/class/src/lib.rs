@@ -14,6 +14,8 @@ pub mod hand_in;
 mod mark;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod offers;
+pub mod records;
+pub mod worksheet;
 
 pub use assignment::Assignment;
 pub use catalog::{Catalog, Offer};
@@ -21,6 +23,7 @@ pub use checklist::Checklist;
 pub use criterion::Criterion;
 pub use gradebook::Gradebook;
 pub use mark::{Mark, Outcome};
+pub use worksheet::Worksheet;
 
 /// "45 min", "1 h 50 min".
 pub fn duration(minutes: u32) -> String {

@@ -6,7 +6,10 @@
 use class::assignment::What;
 use class::exercise::{ANSWERS_PREFIX, Problem, read_answers};
 use class::gradebook::Cell;
-use class::{Assignment, Catalog, Checklist, Gradebook, Offer, Outcome, hand_in, offers};
+use class::worksheet::Printed;
+use class::{
+    Assignment, Catalog, Checklist, Gradebook, Offer, Outcome, Worksheet, hand_in, offers,
+};
 use exercises::{FAMILIES, Instance};
 use lessons::path;
 use lessons::progress::Backup;
@@ -107,7 +110,7 @@ fn an_item_of_a_new_assignment_asks_everybody_the_same_and_earns_its_point() {
         let topics = load(problem.family.topics);
         let students =
             ["Ben", "Cy", "李 明"].map(|name| problem.instance_for(name, &topics).unwrap());
-        let versions = problem.versions("Quiz", 3, &topics).unwrap();
+        let versions = problem.versions(&quiz(1), 3, &mut Printed::new(), &topics).unwrap();
         let instances = students.iter().chain(&versions);
         let questions: BTreeSet<_> = instances.map(|instance| &instance.question).collect();
         assert_eq!(questions.len(), 1, "{key}");
@@ -242,10 +245,13 @@ fn the_versions_of_a_worksheet_differ_and_stay_when_more_are_added() {
     for offer in catalog().offers {
         let problem = Problem::from_key(&offer.key).unwrap();
         let topics = load(problem.family.topics);
-        let eight = problem.versions("Quiz", 8, &topics).unwrap();
+        let eight = problem.versions(&quiz(1), 8, &mut Printed::new(), &topics).unwrap();
         let links: BTreeSet<_> = eight.iter().map(Instance::link).collect();
         assert_eq!(links.len(), 8, "{}", offer.key);
-        assert_eq!(problem.versions("Quiz", 2, &topics).unwrap(), eight[..2]);
+        assert_eq!(
+            problem.versions(&quiz(1), 2, &mut Printed::new(), &topics).unwrap(),
+            eight[..2]
+        );
     }
 }
 
@@ -261,4 +267,41 @@ fn a_released_assignment_hand_in_and_progress_file_keep_their_grades() {
     let outcomes: Vec<_> = cells.iter().map(Cell::outcome).collect();
     assert_eq!(outcomes, [Outcome::Credit, Outcome::Failed, Outcome::Credit]);
     assert!(cells.iter().all(|cell| cell.flags.is_empty()));
+}
+
+fn quiz(random: u64) -> Worksheet {
+    let mut draft = Assignment::default();
+    "Quiz".clone_into(&mut draft.title);
+    Worksheet::of(&draft, &[], random)
+}
+
+#[test]
+fn a_worksheets_title_does_not_give_its_problems_away_and_only_its_teacher_gets_them_again() {
+    let problem = Problem::from_key(KEY).unwrap();
+    let topics = load(problem.family.topics);
+    let problems =
+        |sheet: &Worksheet| problem.versions(sheet, 2, &mut Printed::new(), &topics).unwrap();
+    // A page reads its address through `clean_link`.
+    let address = quiz(1).encode();
+    let printed = Worksheet::decode(&submissions::clean_link(&address)).unwrap();
+    assert_eq!(printed, quiz(1));
+    assert!((1..address.len()).all(|end| Worksheet::decode(&address[..end]).is_err()));
+    let without_seed = Worksheet::decode(&printed.assignment.encode()).unwrap();
+    for guess in [quiz(2), without_seed] {
+        assert!(problems(&guess).iter().all(|instance| !problems(&printed).contains(instance)));
+    }
+    let again = Worksheet::of(&printed.assignment, &[quiz(1)], 2);
+    assert_eq!(problems(&again), problems(&printed));
+}
+
+#[test]
+fn a_worksheet_keeps_the_problems_that_an_earlier_release_printed() {
+    let problem = Problem::from_key(KEY).unwrap();
+    let topics = load(problem.family.topics);
+    let mut printed = Printed::new();
+    problem.versions(&quiz(1), 1, &mut printed, &topics).unwrap();
+    let on_paper = problem.make(7, &topics).unwrap();
+    let name = printed.first_key_value().unwrap().0.clone();
+    printed.insert(name, on_paper.link());
+    assert_eq!(problem.versions(&quiz(1), 2, &mut printed, &topics).unwrap()[0], on_paper);
 }

@@ -22,11 +22,28 @@ pub struct Draft {
     /// The latest version of the check that one has passed; 0 before checks had versions.
     #[serde(default)]
     pub check: u8,
+    /// The latest script that has passed, so that an assignment which is opened later can count it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    last_pass: Option<Pass>,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+struct Pass {
+    /// Tells the task from others that share its drafts. It is text, since JavaScript would round it.
+    digest: String,
+    script: String,
 }
 
 impl Default for Draft {
     fn default() -> Self {
-        Draft { version: VERSION, source: None, earlier: Vec::new(), passed: false, check: 0 }
+        Draft {
+            version: VERSION,
+            source: None,
+            earlier: Vec::new(),
+            passed: false,
+            check: 0,
+            last_pass: None,
+        }
     }
 }
 
@@ -39,6 +56,18 @@ impl Draft {
     /// Whether a later version of the site wrote it.
     pub fn is_newer(&self) -> bool {
         self.version > VERSION
+    }
+
+    /// Notes that a script has passed the check of the task with this digest.
+    pub fn pass(&mut self, digest: u64, script: &str) {
+        self.passed = true;
+        self.last_pass = Some(Pass { digest: digest.to_string(), script: script.to_owned() });
+    }
+
+    /// The digest and the script of the latest [`pass`](Self::pass).
+    pub fn last_pass(&self) -> Option<(u64, &str)> {
+        let pass = self.last_pass.as_ref()?;
+        Some((pass.digest.parse().ok()?, &pass.script))
     }
 
     /// Keeps a script among the earlier ones. Returns whether it was new.
@@ -61,6 +90,12 @@ impl Draft {
         let mut count = usize::from(other.passed && !self.passed);
         self.passed |= other.passed;
         self.check = self.check.max(other.check);
+        if self.last_pass.is_none() {
+            count = count.max(usize::from(other.last_pass.is_some()));
+            self.last_pass = other.last_pass;
+        } else if other.last_pass != self.last_pass {
+            other.earlier.extend(other.last_pass.map(|pass| pass.script));
+        }
         if self.source.is_none() {
             self.source = other.source.take();
             count += usize::from(self.source.is_some());

@@ -6,6 +6,7 @@ mod grading;
 
 pub use grading::{HandedIn, read_answers};
 
+use crate::worksheet::{Printed, Worksheet};
 use engine::sim::hash::stable_hash;
 use exercises::{Family, Instance, Kind, Topics, family, practice};
 use lessons::work::Answered;
@@ -17,8 +18,6 @@ pub const PAGE: &str = "assignment/exercise/";
 pub const ITEM_PREFIX: &str = "#item=";
 /// On that page, what comes before a student's answers.
 pub const ANSWERS_PREFIX: &str = "#answers=";
-/// The page that prints the exercises of the assignment in its fragment.
-pub const WORKSHEET_PAGE: &str = "teach/worksheet/";
 
 /// A family at one of its levels.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -96,19 +95,26 @@ impl Problem {
         Ok(Answered::new(name, link, self.family.revision))
     }
 
-    /// An instance for each version of the worksheet with this title. They differ, as far as the family
-    /// has enough, and a further version changes none of the others.
+    /// An instance for each version of a worksheet. They differ, as far as the family
+    /// has enough, and a further version changes none of the others. What is `printed` stays, and what is
+    /// new is added to it.
     pub fn versions(
         self,
-        title: &str,
+        sheet: &Worksheet,
         count: usize,
+        printed: &mut Printed,
         topics: Topics<'_>,
     ) -> Result<Vec<Instance>, String> {
         let mut instances = Vec::new();
         let mut seen = Vec::new();
         for version in 0..count {
-            let seed = stable_hash(&(title.as_bytes(), version));
-            let instance = practice::fresh_from(|seed| self.make(seed, topics), seed, &seen)?;
+            let seed = sheet.seed_of(version);
+            let name = format!("{seed:016x}/{}", self.key());
+            let instance = match printed.get(&name) {
+                Some(link) => Instance::from_link(link)?,
+                None => practice::fresh_from(|seed| self.make(seed, topics), seed, &seen)?,
+            };
+            printed.get_or_insert_with(name, || instance.link());
             seen.push(instance.text.clone());
             instances.push(instance);
         }

@@ -81,7 +81,11 @@ impl Gradebook {
                 Some(_) => {}
             }
         }
-        Cell { decision: self.decisions.get(&id).copied(), id, mark, sentence, flags }
+        let decision = self.decisions.credit.get(&id).copied();
+        if self.decisions.disputed.contains(&id) {
+            flags.push("A file that you loaded has the opposite decision.".to_owned());
+        }
+        Cell { decision, id, mark, sentence, flags }
     }
 }
 
@@ -89,6 +93,19 @@ fn other_variant(offer: &Offer, student: &Student) -> Option<String> {
     let solved = offer.variant_in(&student.work)? + 1;
     let own = offer.variant(&student.name)? + 1;
     (solved != own).then(|| format!("This is variant {solved}, and the name's is {own}: it was solved under another name or spelling."))
+}
+
+/// The check is deterministic, so a script that has passed fails only if the site has changed, or the
+/// hand-in is forged.
+fn of_script(offer: &Offer, attempt: &Attempt, mut mark: Mark) -> Mark {
+    if attempt.passed && mark.outcome == Outcome::Failed {
+        mark.outcome = Outcome::NeedsLook;
+        mark.says.insert_str(0, "The hand-in says that the script passed, but it fails today, as after a correction of the workbench. ");
+    }
+    if let Some(unchecked) = offer.unchecked.as_ref().filter(|_| mark.outcome == Outcome::Credit) {
+        mark.says = format!("{} {unchecked}", mark.says);
+    }
+    mark
 }
 
 /// `checked` is the mark of the item's run or script, if it has one.
@@ -124,11 +141,9 @@ fn mark(offer: &Offer, attempt: &Attempt, checked: Option<Mark>) -> Mark {
                 }
             }
         }
-        Kind::Experiment
-        | Kind::Puzzle
-        | Kind::Design
-        | Kind::Task
-        | Kind::Challenge
-        | Kind::Exercise => checked.unwrap_or_else(missing),
+        Kind::Task => checked.map_or_else(missing, |checked| of_script(offer, attempt, checked)),
+        Kind::Experiment | Kind::Puzzle | Kind::Design | Kind::Challenge | Kind::Exercise => {
+            checked.unwrap_or_else(missing)
+        }
     }
 }

@@ -14,9 +14,9 @@ pub use table::{Row, Table};
 use crate::catalog::{Catalog, Kind, Offer};
 use crate::checklist::tidy_name;
 use crate::exercise::HandedIn;
+use crate::records::Decisions;
 use crate::{Assignment, Criterion, Mark, hand_in};
 use engine::sim::hash::stable_hash;
-use engine::sim::sorted::SortedMap;
 use lessons::work::{Attempt, Work};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
@@ -34,10 +34,8 @@ pub struct Replay {
     /// See [`Attempt::input`].
     pub input: String,
     /// See [`Attempt::revision`].
-    #[serde(default)]
     pub revision: Option<u32>,
     /// For an exercise, what is judged in place of a run.
-    #[serde(default)]
     pub exercise: Option<HandedIn>,
 }
 
@@ -91,8 +89,8 @@ pub struct Gradebook {
     strays: Vec<Stray>,
     /// The marks of the checks that are done, by their ids.
     pub marks: BTreeMap<String, Mark>,
-    /// Whether the teacher gives credit, by [`Cell::id`]. That outranks any mark.
-    pub decisions: SortedMap<String, bool>,
+    /// The teacher's, which outrank any mark.
+    pub decisions: Decisions,
 }
 
 impl Gradebook {
@@ -213,7 +211,7 @@ fn check_id(offer: &Offer, work: &Work, attempt: &Attempt) -> Option<String> {
 fn work_in(content: &Content, own: &Assignment) -> Result<(Work, Assignment), (Status, String)> {
     let other = |says: &str| Err((Status::NotSubmission, says.to_owned()));
     let ask = "Ask for the file that \u{201c}Hand in\u{201d} saves";
-    let work = match content {
+    let mut work = match content {
         Content::HandIn(text) => hand_in::read(text).map_err(|why| (Status::Unreadable, why))?,
         Content::Unreadable(why) => return Err((Status::Unreadable, why.clone())),
         Content::Other(says) => return other(says),
@@ -233,7 +231,10 @@ fn work_in(content: &Content, own: &Assignment) -> Result<(Work, Assignment), (S
         _ if same::name(&name).is_empty() => {
             Err((Status::Unreadable, "This hand-in has no name.".to_owned()))
         }
-        Ok(theirs) if theirs.has_same_items(own) => Ok((work, theirs)),
+        Ok(mut theirs) if theirs.has_same_items(own) => {
+            own.align(&mut theirs, &mut work);
+            Ok((work, theirs))
+        }
         Ok(theirs) if theirs.title == own.title => other(&format!(
             "{name} handed this in for another version of \u{201c}{}\u{201d}, with other items. Choose that version, or have them open your link: their work carries over.",
             own.title

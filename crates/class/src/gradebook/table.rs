@@ -139,6 +139,12 @@ impl Gradebook {
 }
 
 impl Table {
+    /// How many cells are neither checked nor decided. Until none is, the grades are not fit to save.
+    pub fn waiting(&self) -> usize {
+        let cells = self.rows.iter().flat_map(|row| &row.cells);
+        cells.filter(|cell| cell.outcome() == Outcome::Waiting).count()
+    }
+
     /// What became of all files, in a sentence.
     pub fn total(&self) -> String {
         sheet::total(

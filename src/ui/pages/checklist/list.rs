@@ -144,8 +144,11 @@ fn remark(session: &Session, line: &Line<'_>) -> Option<String> {
         }
         Kind::Question if attempt.answer.is_some() => "Not right yet. Try again.",
         Kind::Exercise if attempt.tried().is_some() => "Not right yet. Try again.",
+        Kind::Task if !attempt.script.is_empty() && memory::load_draft(&offer.id).passed => {
+            "You have passed this task before. Your script is handed in as it is: check it again to tick it here."
+        }
         Kind::Task if !attempt.script.is_empty() => {
-            "Your script has not passed the check yet. It is handed in as it is."
+            "Your script is handed in as it is, and earns the point if it passes. Check it to find out."
         }
         Kind::Outage if !attempt.steps.is_empty() || !attempt.run.is_empty() => {
             return Some(format!("Still to do: {}.", left(session, line)?));

@@ -2,28 +2,32 @@
 
 use super::invitation::NOT_LOADED;
 use super::loading;
-use crate::class::Assignment;
 use crate::class::exercise::Problem;
+use crate::class::{Assignment, Worksheet};
 use crate::exercises::Exercise;
 use crate::topics::Topic;
 use crate::ui::browser::page;
 use crate::ui::pages::start::Parts;
+use crate::ui::pages::teach::shelf;
 use crate::ui::pictures::exercise::{Board, Marks};
 use crate::ui::widgets::markup::alert;
+use gloo::events::EventListener;
+use wasm_bindgen::JsValue;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 const VERSIONS: [char; 8] = ['A', 'B', 'C', 'D', 'E', 'F', 'G', 'H'];
 const VERSIONS_AT_FIRST: usize = 2;
+const UNSTORED: &str = "This browser blocks storage for this site, or it is full. You may not get these problems again, so print the keys with the sheets.";
 /// What fits between the margins of A4 and of Letter.
 const WIDTH_PX: f32 = 670.0;
 
 /// The error is a sentence.
 pub async fn open(parts: &'static Parts, fragment: String) -> Result<Html, String> {
-    let assignment =
-        if fragment.is_empty() { Assignment::default() } else { Assignment::decode(&fragment)? };
+    let sheet =
+        if fragment.is_empty() { Worksheet::default() } else { Worksheet::decode(&fragment)? };
     let mut problems = Vec::new();
-    for item in &assignment.items {
+    for item in &sheet.assignment.items {
         let Some(problem) = Problem::from_key(&item.what.key()) else { continue };
         let topics = loading::topics(parts, problem.family.topics).await.ok_or(NOT_LOADED)?;
         problems.push((problem, topics));
@@ -35,25 +39,29 @@ pub async fn open(parts: &'static Parts, fragment: String) -> Result<Html, Strin
             <p><a {href}>{ "Tick some exercises" }</a>{ ", and then choose “Print a worksheet”." }</p>
         });
     }
-    Ok(html! { <Worksheet {assignment} {problems}/> })
+    Ok(html! { <Versions {sheet} {problems}/> })
 }
 
 #[derive(Properties)]
 struct Props {
-    assignment: Assignment,
+    sheet: Worksheet,
     /// Its exercises, each with the topics that it runs.
     problems: Vec<(Problem, Vec<&'static Topic>)>,
 }
 
 impl PartialEq for Props {
     fn eq(&self, other: &Self) -> bool {
-        self.assignment == other.assignment
+        self.sheet == other.sheet
     }
 }
 
 #[component]
-fn Worksheet(props: &Props) -> Html {
+fn Versions(props: &Props) -> Html {
     let count = use_state_eq(|| VERSIONS_AT_FIRST);
+    use_effect_with(props.sheet.encode(), |fragment| {
+        let listeners = hide_from_paper(fragment.clone());
+        move || drop(listeners)
+    });
     let set_count = count.setter();
     let onchange = move |event: Event| {
         let menu = event.target_unchecked_into::<HtmlSelectElement>();
@@ -70,8 +78,8 @@ fn Worksheet(props: &Props) -> Html {
                 <select class="select" id="versions" {onchange}>{ for (1..=VERSIONS.len()).map(option) }</select>
                 <button class="btn btn-main" type="button" {onclick}>{ "Print" }</button>
                 <p>
-                    { "Each version starts a page, and the keys come last." }
-                    if props.problems.len() < props.assignment.items.len() { { " Only exercises are printed." } }
+                    { "Each version starts a page, and the keys come last. This page's address opens the keys too, so keep it from the class." }
+                    if props.problems.len() < props.sheet.assignment.items.len() { { " Only exercises are printed." } }
                 </p>
             </div>
             { sheets(props, *count).unwrap_or_else(alert) }
@@ -79,22 +87,41 @@ fn Worksheet(props: &Props) -> Html {
     }
 }
 
+/// Browsers print the address in the margin of each sheet, and its fragment opens the keys.
+fn hide_from_paper(fragment: String) -> Option<[EventListener; 2]> {
+    let window = page::window()?;
+    let history = window.history().ok()?;
+    // If the browser refuses, the teacher's page still lists the worksheet.
+    let restore = move |_: &Event| {
+        _ = history.replace_state_with_url(&JsValue::NULL, "", Some(&fragment));
+    };
+    Some([
+        EventListener::new(&window, "beforeprint", |_| page::forget_fragment()),
+        EventListener::new(&window, "afterprint", restore),
+    ])
+}
+
+/// Stores what it shows, so that the teacher finds the same keys later.
 fn sheets(props: &Props, count: usize) -> Result<Html, String> {
     let mut versions: Vec<Vec<(Problem, Exercise)>> = (0..count).map(|_| Vec::new()).collect();
+    let mut printed = shelf::printed();
     for (problem, topics) in &props.problems {
-        let instances = problem.versions(&props.assignment.title, count, topics)?;
+        let instances = problem.versions(&props.sheet, count, &mut printed, topics)?;
         for (version, instance) in versions.iter_mut().zip(instances) {
             version.push((*problem, instance.pose(topics)?));
         }
     }
+    let is_kept = shelf::keep_worksheet(&props.sheet) & shelf::save_printed(&printed);
 
     let mut sheets = Vec::new();
     for is_key in [false, true] {
         for (letter, tasks) in VERSIONS.into_iter().zip(&versions) {
-            sheets.push(Sheet { assignment: &props.assignment, letter, is_key }.view(tasks));
+            sheets.push(Sheet { assignment: &props.sheet.assignment, letter, is_key }.view(tasks));
         }
     }
-    Ok(sheets.into_iter().collect())
+    Ok(
+        html! { <>if !is_kept { <div class="worksheet-tools">{ alert(UNSTORED) }</div> }{ for sheets }</> },
+    )
 }
 
 /// One version, or its key.

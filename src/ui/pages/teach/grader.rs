@@ -20,6 +20,9 @@ use submissions::{FILES_MAX, Inbox};
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
+const UNFINISHED: &str =
+    "You can save the CSV and fill in your gradebook once every cell is checked or decided.";
+
 pub enum Input {
     /// Grade against the assignment of this index among the known ones.
     Choose(usize),
@@ -44,6 +47,8 @@ pub struct Props {
     pub site: Rc<Site>,
     /// The text of the link that the editor has made last.
     pub made: Option<String>,
+    /// How many files of assignments and decisions have been loaded.
+    pub loads: u32,
 }
 
 #[derive(Default)]
@@ -86,10 +91,8 @@ impl Grader {
         };
         let mut book =
             Gradebook::new(&ctx.props().site.catalog, assignment.clone(), &self.inbox.files);
-        (book.marks, book.decisions) = old.map_or_else(
-            || (shelf::scripts(assignment), shelf::decisions()),
-            |old| (old.marks, old.decisions),
-        );
+        book.marks = old.map_or_else(|| shelf::scripts(assignment), |old| old.marks);
+        book.decisions = shelf::decisions();
         self.book = Some(book);
         self.resume(ctx);
     }
@@ -165,13 +168,20 @@ impl Grader {
         }
     }
 
+    /// The grades, once every file is read and every cell is checked or decided.
+    fn finished(&self) -> Option<Rc<Table>> {
+        self.table.clone().filter(|table| self.reading.is_none() && table.waiting() == 0)
+    }
+
     fn question(&self, tell: &Callback<Input>) -> Option<Html> {
-        let table = self.table.clone().filter(|_| self.is_asking)?;
+        let table = self.table.as_ref().filter(|_| self.is_asking)?;
         let hand_ins = count(table.rows.len() as u64, "hand-in");
         let asks = format!(
             "Take the grades of {hand_ins} off this page? The files stay on your computer, and your decisions about credit stay in this browser."
         );
-        let save = move |()| save_csv(&table).map(|()| "Saved as a CSV in your downloads.");
+        let finished = self.finished();
+        let save =
+            move |()| save_csv(finished.as_deref()).map(|()| "Saved as a CSV in your downloads.");
         Some(
             html! { <Deleting {asks} yes="Clear them" {save} on_answer={tell.reform(Input::Clear)}/> },
         )
@@ -183,9 +193,10 @@ impl Grader {
                 self.open = Some(row).filter(|_| self.open != Some(row))
             }
             (results::Act::Decide(cell, credit), Some(book)) => {
-                if !shelf::decide(&mut book.decisions, &cell, credit) {
+                if !shelf::decide(&cell, credit) {
                     self.trouble = Some(shelf::UNSAVED.to_owned());
                 }
+                book.decisions = shelf::decisions();
                 self.show();
             }
             (results::Act::Decide(..), None) => {}
@@ -226,7 +237,7 @@ impl Grader {
 
     fn state(&self, tell: &Callback<Input>) -> Html {
         let button = |id: &'static str, words: &'static str, input: fn() -> Input| html! { <button class="btn" {id} type="button" onclick={tell.reform(move |_| input())}>{ words }</button> };
-        let waiting = self.table.as_ref().map_or(0, |table| results::waiting(table));
+        let waiting = self.table.as_ref().map_or(0, |table| table.waiting());
         let progress = self.checks.as_ref().map(Checks::progress);
         let says = match (&progress, &self.table) {
             _ if self.reading.is_some() => "Reading the files\u{2026}".to_owned(),
@@ -248,17 +259,19 @@ impl Grader {
                 <p role="status">{ says }</p>
                 if let Some((_, percent)) = progress { <progress aria-label="How far grading is" max="100" value={percent.to_string()}></progress> }
                 if self.checks.is_some() { { button("grade-pause", "Stop", || Input::Stop) } } else if waiting > 0 { { button("grade-pause", "Go on", || Input::Resume) } }
-                if self.table.is_some() {
+                if self.finished().is_some() {
                     <button class="btn btn-main" id="grade-csv" type="button" onclick={tell.reform(|_| Input::Csv)}>{ icon("#i-download") }{ "Save the CSV" }</button>
                     <a class="btn" href="#roster">{ "Fill in your gradebook" }</a>
                 }
                 if self.reading.is_none() { { button("grade-clear", "Clear the files", || Input::AskToClear) } }
+                if waiting > 0 { <small>{ UNFINISHED }</small> }
             </div>
         }
     }
 }
 
-fn save_csv(table: &Table) -> Result<(), &'static str> {
+fn save_csv(finished: Option<&Table>) -> Result<(), &'static str> {
+    let table = finished.ok_or(UNFINISHED)?;
     let name = format!("{} - grades.csv", in_file_name(&table.assignment.title));
     files::download(&name, "text/csv", &table.csv())
 }
@@ -310,13 +323,23 @@ impl Component for Grader {
     }
 
     /// A new assignment is chosen, unless another is being graded.
-    fn changed(&mut self, ctx: &Context<Self>, _: &Props) -> bool {
-        let made = ctx.props().made.as_deref().and_then(|link| Assignment::decode(link).ok());
+    fn changed(&mut self, ctx: &Context<Self>, old: &Props) -> bool {
+        let Props { made, loads, .. } = ctx.props();
         let graded = self.known.get(self.chosen).cloned().filter(|_| self.book.is_some());
-        made.into_iter().for_each(|made| self.know(made));
-        match graded {
-            Some(graded) => {
-                self.chosen = self.known.iter().position(|one| *one == graded).unwrap_or(0)
+        if *loads != old.loads {
+            let loaded = shelf::made().into_iter().filter(|made| !self.known.contains(made));
+            let loaded: Vec<Assignment> = loaded.collect();
+            self.known.extend(loaded);
+        }
+        let new = made.as_deref().filter(|_| *made != old.made);
+        if let Some(new) = new.and_then(|link| Assignment::decode(link).ok()) {
+            self.know(new);
+        }
+        match graded.zip(self.book.as_mut()) {
+            Some((graded, book)) => {
+                self.chosen = self.known.iter().position(|known| *known == graded).unwrap_or(0);
+                book.decisions = shelf::decisions();
+                self.show();
             }
             None => self.grade(ctx, false),
         }
@@ -357,11 +380,7 @@ impl Component for Grader {
             Input::Resume => self.resume(ctx),
             Input::Result(act) => self.act(act),
             Input::Csv => {
-                self.trouble = self
-                    .table
-                    .as_deref()
-                    .and_then(|table| save_csv(table).err())
-                    .map(str::to_owned);
+                self.trouble = save_csv(self.finished().as_deref()).err().map(str::to_owned)
             }
             Input::AskToClear if self.table.is_some() => self.is_asking = true,
             Input::Clear(false) => self.is_asking = false,
@@ -387,7 +406,7 @@ impl Component for Grader {
                 if let Some(table) = &self.table {
                     <Results table={table} open={self.open} act={tell.reform(Input::Result)}/>
                 }
-                <Filling table={self.table.clone()} dropped={self.export.clone()}/>
+                <Filling table={self.finished()} dropped={self.export.clone()}/>
             </>
         }
     }

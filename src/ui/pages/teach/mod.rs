@@ -3,6 +3,7 @@
 //!
 //! The logic is in the package `class`. `editor` and `grader` draw it, and `checks` runs its workers.
 
+mod backup;
 mod checks;
 mod editor;
 mod grader;
@@ -11,7 +12,7 @@ mod offers;
 mod replays;
 mod results;
 mod roster;
-mod shelf;
+pub(super) mod shelf;
 
 use crate::class::Catalog;
 use crate::ui::browser::page;
@@ -68,11 +69,15 @@ async fn mount(parts: &'static Parts) -> Option<()> {
 fn Teach(Props { site }: &Props) -> Html {
     let made = use_state(|| None);
     let on_made = use_callback(made.setter(), |link: String, made| made.set(Some(link)));
-    let grader = html! { <grader::Grader site={site} made={(*made).clone()}/> };
+    let loads = use_state(|| 0);
+    let on_loaded = use_callback(loads.clone(), |(), loads| loads.set(**loads + 1));
+    let grader = html! { <grader::Grader site={site} made={(*made).clone()} loads={*loads}/> };
+    let backup = html! { <backup::Backup {on_loaded}/> };
     html! {
         <>
-            <editor::Editor site={site} {on_made}/>
+            <editor::Editor site={site} {on_made} loads={*loads}/>
             { for page::all("#grade-place").pop().map(|place| create_portal(grader, place)) }
+            { for page::all("#keep-place").pop().map(|place| create_portal(backup, place)) }
         </>
     }
 }

@@ -40,6 +40,11 @@ fn place(offers: &[Offer], keys: &[String], edit: &Callback<Edit>) -> Html {
     }
 }
 
+/// What a pass of a task does not show.
+pub fn unchecked(offer: &Offer) -> Html {
+    html! { if let Some(unchecked) = &offer.unchecked { <small class="unchecked">{ unchecked }</small> } }
+}
+
 fn line(offer: &Offer, checked: bool, has_core: bool, edit: &Callback<Edit>) -> Html {
     let key = offer.key.clone();
     let is_deep = has_core
@@ -54,7 +59,7 @@ fn line(offer: &Offer, checked: bool, has_core: bool, edit: &Callback<Edit>) -> 
     html! {
         <label class="offer" key={key.clone()}>
             <input type="checkbox" value={key.clone()} {checked} onchange={edit.reform(move |_| Edit::Tick(vec![key.clone()], !checked))}/>
-            <span>{ &offer.title }<small>{ about }</small></span>
+            <span>{ &offer.title }<small>{ about }</small>{ unchecked(offer) }</span>
         </label>
     }
 }

@@ -1,5 +1,6 @@
 //! The result of grading: the table, what needs the teacher, the lost bets, and the other files.
 
+use super::offers;
 use crate::class::catalog::Kind;
 use crate::class::gradebook::{Cell, Row, Stray, Table, Tally};
 use crate::class::{Offer, Outcome};
@@ -32,11 +33,6 @@ impl PartialEq for Props {
     fn eq(&self, other: &Self) -> bool {
         Rc::ptr_eq(&self.table, &other.table) && self.open == other.open
     }
-}
-
-/// How many cells have not been checked.
-pub fn waiting(table: &Table) -> usize {
-    cells(table).filter(|(.., cell)| cell.mark.outcome == Outcome::Waiting).count()
 }
 
 /// Each cell with its row and its item's index.
@@ -127,7 +123,7 @@ fn grades(table: &Table, open: Option<usize>, root: &str, act: &Callback<Act>) -
                     <tbody>{ for table.rows.iter().enumerate().map(line) }</tbody>
                 </table>
             </div>
-            <ol class="grades-items">{ for table.offers.iter().map(|offer| html! { <li><bdi>{ &offer.title }</bdi>{ " " }<small>{ basis(offer) }</small></li> }) }</ol>
+            <ol class="grades-items">{ for table.offers.iter().map(|offer| html! { <li><bdi>{ &offer.title }</bdi>{ " " }<small>{ basis(offer) }</small>{ offers::unchecked(offer) }</li> }) }</ol>
         </>
     }
 }

@@ -1,16 +1,20 @@
 //! What the teacher's browser keeps. `docs/classes.md` has the formats.
 
-use crate::class::{Assignment, Mark};
-use crate::sim::sorted::SortedMap;
+use crate::class::records::{Decisions, Records};
+use crate::class::worksheet::Printed;
+use crate::class::{Assignment, Mark, Worksheet};
 use crate::ui::browser::{memory, page};
 use std::collections::BTreeMap;
 
 const DRAFT: &str = "draft";
 const MADE: &str = "assignments";
 const DECISIONS: &str = "decisions";
+const DISPUTED: &str = "disputed";
+const WORKSHEETS: &str = "worksheets";
+const PRINTED: &str = "printed";
 const SCRIPTS: &str = "scripts";
 
-pub const UNSAVED: &str = "This browser blocks storage for this site, or it is full. What you do here is lost when you close the page, so keep the link and the CSV.";
+pub const UNSAVED: &str = "This browser blocks storage for this site, or it is full. What you do here is lost when you close the page, so save it under “Keep your assignments”.";
 
 /// The assignment in the editor.
 pub fn draft() -> Assignment {
@@ -34,20 +38,83 @@ pub fn keep(assignment: &Assignment) -> bool {
     memory::save_teaching(MADE, &links)
 }
 
-pub fn decisions() -> SortedMap<String, bool> {
-    memory::load_teaching(DECISIONS)
+/// The worksheets that were opened here, the latest last.
+pub fn worksheets() -> Vec<Worksheet> {
+    let fragments: Vec<String> = memory::load_teaching(WORKSHEETS);
+    fragments.iter().filter_map(|fragment| Worksheet::decode(fragment).ok()).collect()
+}
+
+pub fn keep_worksheet(sheet: &Worksheet) -> bool {
+    let mut all = worksheets();
+    if all.contains(sheet) {
+        return true;
+    }
+    all.push(sheet.clone());
+    save_links(WORKSHEETS, &all, Worksheet::encode, Worksheet::decode)
+}
+
+pub fn printed() -> Printed {
+    memory::load_teaching(PRINTED)
+}
+
+pub fn save_printed(printed: &Printed) -> bool {
+    memory::save_teaching(PRINTED, printed)
+}
+
+/// Stored links that only another version of the site can read stay.
+fn save_links<T>(
+    name: &str,
+    all: &[T],
+    encode: fn(&T) -> String,
+    decode: fn(&str) -> Result<T, String>,
+) -> bool {
+    let mut links: Vec<String> = memory::load_teaching(name);
+    links.retain(|link| decode(link).is_err());
+    links.extend(all.iter().map(encode));
+    memory::save_teaching(name, &links)
+}
+
+pub fn decisions() -> Decisions {
+    Decisions {
+        credit: memory::load_teaching(DECISIONS),
+        disputed: memory::load_teaching(DISPUTED),
+    }
+}
+
+fn save_decisions(decisions: &Decisions) -> bool {
+    memory::save_teaching(DECISIONS, &decisions.credit)
+        & memory::save_teaching(DISPUTED, &decisions.disputed)
 }
 
 /// `None` takes a decision back.
-pub fn decide(decisions: &mut SortedMap<String, bool>, cell: &str, credit: Option<bool>) -> bool {
-    let mut stored = self::decisions();
-    for decisions in [decisions, &mut stored] {
-        match credit {
-            Some(credit) => decisions.insert(cell.to_owned(), credit),
-            None => decisions.remove(cell),
-        };
+pub fn decide(cell: &str, credit: Option<bool>) -> bool {
+    let mut decisions = decisions();
+    decisions.decide(cell, credit);
+    save_decisions(&decisions)
+}
+
+/// All but the marks of scripts, which the check gives again.
+pub fn records() -> Records {
+    let assignments = made().into_iter().rev().collect();
+    Records {
+        draft: draft(),
+        assignments,
+        worksheets: worksheets(),
+        printed: printed(),
+        decisions: decisions(),
     }
-    memory::save_teaching(DECISIONS, &stored)
+}
+
+/// Tries every part, since the page holds on to what storage refuses.
+pub fn store(records: &Records) -> bool {
+    let stored = [
+        save_decisions(&records.decisions),
+        save_links(MADE, &records.assignments, Assignment::encode, Assignment::decode),
+        save_links(WORKSHEETS, &records.worksheets, Worksheet::encode, Worksheet::decode),
+        save_printed(&records.printed),
+        save_draft(&records.draft),
+    ];
+    !stored.contains(&false)
 }
 
 /// Marks of scripts are kept for one assignment, and for the build whose check gave them.

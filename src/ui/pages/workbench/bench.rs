@@ -347,7 +347,7 @@ impl Bench {
             News::Verdict(verdict) => {
                 self.cancel();
                 if matches!(*verdict, Verdict::Passed(_)) && !self.is_visiting {
-                    self.draft.passed = true;
+                    self.draft.pass(self.task.digest(), &self.source);
                     // An old link may have an earlier revision of the task, which shares the draft.
                     self.draft.check = self.draft.check.max(check::version(self.task));
                     self.effects.extend([Effect::Save, Effect::Passed]);

@@ -3,7 +3,7 @@
 use super::bench::News;
 use super::worker::Pool;
 use crate::class::assignment::What;
-use crate::class::{Mark, Outcome, gradebook};
+use crate::class::{Assignment, Mark, Outcome, gradebook};
 use std::any::Any;
 use std::rc::Rc;
 use submissions::same;
@@ -23,7 +23,8 @@ pub enum Grading {
     Trouble(String),
 }
 
-/// The item for a task's file, or for a link to a task. The error is a sentence.
+/// The item for a task's file, or for a link to a task, without the teacher's solution. The error is
+/// a sentence.
 pub fn own_task(text: &str) -> Result<What, String> {
     let task = match link::find(text) {
         Some(fragment) => link::decode(fragment)?.task,
@@ -41,13 +42,32 @@ pub fn own_task(text: &str) -> Result<What, String> {
                 .to_owned(),
         );
     }
-    let link = link::encode(task, "", None).trim_start_matches(link::PREFIX).to_owned();
+    let link = link_text(task.for_learners()?);
     Ok(What::Task {
         id: task.id.to_owned(),
         title: task.title.to_owned(),
         digest: task.digest(),
         link,
     })
+}
+
+/// The same assignment without the teacher's solutions, which a stored one may hold. An item that holds
+/// none stays as it is. The error is a sentence.
+pub fn without_solutions(mut assignment: Assignment) -> Result<Assignment, String> {
+    for item in &mut assignment.items {
+        let What::Task { title, link: text, .. } = &mut item.what else { continue };
+        let named = |why: &str| format!("“{title}”: {why}");
+        let task =
+            link::decode(&format!("{}{text}", link::PREFIX)).map_err(|why| named(&why))?.task;
+        if task.for_learners().map_err(named)?.solution != task.solution {
+            *text = link_text(task);
+        }
+    }
+    Ok(assignment)
+}
+
+fn link_text(task: &Task) -> String {
+    link::encode(task, "", None).trim_start_matches(link::PREFIX).to_owned()
 }
 
 /// Starts the check, which ends when the result is dropped. `None` if `tell` has heard all there is.

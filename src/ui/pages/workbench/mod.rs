@@ -13,6 +13,7 @@ mod view;
 mod why;
 mod worker;
 
+use crate::class::Assignment;
 use crate::class::assignment::What;
 use crate::class::gradebook::Script;
 use crate::topics::Topic;
@@ -27,6 +28,8 @@ pub struct Table {
     pub work: fn() -> Option<&'static Topic>,
     /// For the teacher's page: see [`grading::own_task`].
     pub own_task: fn(&str) -> Result<What, String>,
+    /// For the teacher's page: see [`grading::without_solutions`].
+    pub without_solutions: fn(Assignment) -> Result<Assignment, String>,
     /// For the teacher's page: see [`grading::start`].
     pub grade: fn(&Script, Callback<Grading>) -> Option<Running>,
 }
@@ -36,5 +39,6 @@ pub static TABLE: Table = Table {
     mount: page::mount,
     work: worker::work,
     own_task: grading::own_task,
+    without_solutions: grading::without_solutions,
     grade: grading::start,
 };

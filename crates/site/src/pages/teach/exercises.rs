@@ -3,7 +3,8 @@
 
 use crate::pages::exercises::{all_topics, without_scripts};
 use crate::pages::page::{Page, Runs};
-use faultline::class::exercise::{PAGE, WORKSHEET_PAGE};
+use faultline::class::exercise::PAGE;
+use faultline::class::worksheet;
 use maud::html;
 
 pub fn homework() -> Page {
@@ -14,7 +15,7 @@ pub fn homework() -> Page {
 pub fn worksheet() -> Page {
     let description =
         "The exercises of an assignment on paper, in several versions and with a key.";
-    page(WORKSHEET_PAGE, "worksheets", "Worksheet", description)
+    page(worksheet::PAGE, "worksheets", "Worksheet", description)
 }
 
 /// The program tells the two pages apart by `id`.

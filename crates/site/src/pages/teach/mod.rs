@@ -53,6 +53,11 @@ fn teacher(sheet: &str) -> Page {
                 (what_counts())
                 div id="grade-place" {}
             }
+            section id="keep" aria-labelledby="keep-head" {
+                h2 id="keep-head" { "Keep your assignments" }
+                p { "Your assignments, worksheets, and decisions about credit are stored only in this browser, which may delete them. Save them to a file, and load it in any browser: that adds to what is there. Hand-ins are never stored, so keep those too." }
+                div id="keep-place" {}
+            }
         }
     };
     Page { runs: Some(Runs::Teach), ..Page::new(FOLDER, "For teachers", DESCRIPTION, body) }
@@ -84,9 +89,10 @@ fn ways() -> Markup {
                     li { "Students follow a checklist, and hand in one file." }
                     li { "Drop the files here. Every run is replayed, and you get a table, a CSV, and your gradebook’s sheet filled in." }
                 }
-                div {
-                    a class="btn btn-main" href="#assign" { "Make an assignment" } " "
+                div class="share-row" {
+                    a class="btn btn-main" href="#assign" { "Make an assignment" }
                     a class="btn" href="#grade" { "Grade" }
+                    a class="btn" href="#keep" { "Save or load" }
                 }
             }
         }
@@ -98,7 +104,7 @@ fn what_counts() -> Markup {
         dl class="counts" {
             div { dt { "Proven" } dd { "Runs, scripts, and exercises. Each is replayed or checked here, against your own assignment and never the copy in a hand-in." } }
             div { dt { "Self-reported" } dd { "Bets, answers to questions, and names. A question earns its point once it is answered correctly, and a lost bet costs nothing." } }
-            div { dt { "Not an exam" } dd { "Solutions are hidden while an item is open, but they are public, and hints stay. This is homework: nothing shows who did the work." } }
+            div { dt { "Not an exam" } dd { "Solutions are hidden while an item is open, but ours are public, and hints stay. The link leaves out the solution of a task of your own. This is homework: nothing shows who did the work." } }
         }
     }
 }

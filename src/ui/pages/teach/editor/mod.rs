@@ -5,7 +5,7 @@ mod view;
 use super::{Site, shelf};
 use crate::class::Assignment;
 use crate::class::assignment::{CHARS_MAX, PREFIX, What};
-use crate::ui::browser::{files, page};
+use crate::ui::browser::{files, page, students};
 use gloo::events::EventListener;
 use std::rc::Rc;
 use submissions::clean_link;
@@ -37,6 +37,8 @@ pub enum Edit {
     /// What that has turned out to be.
     Add(Result<What, String>),
     MakeLink,
+    /// A draft whose link was asked for, and what students may see of it.
+    Publish(Assignment, Result<Assignment, String>),
     /// The address has a new fragment.
     Address,
     /// Another tab may have changed the draft.
@@ -48,6 +50,8 @@ pub struct Props {
     pub site: Rc<Site>,
     /// Hears the text of each link that is made.
     pub on_made: Callback<String>,
+    /// How many files of assignments have been loaded. One may bring a draft.
+    pub loads: u32,
 }
 
 pub struct Editor {
@@ -66,6 +70,8 @@ pub struct Editor {
     trouble: Option<String>,
     /// The id of what takes the focus after the next render.
     focus: Option<String>,
+    /// The seed of a worksheet whose title is new.
+    seed: u64,
     _listeners: Vec<EventListener>,
 }
 
@@ -117,7 +123,7 @@ impl Editor {
             Edit::Add(what) => {
                 let added = what.and_then(|what| {
                     draft.add(what.clone())?;
-                    fits(&draft).map(|()| draft.position(&what.key()))
+                    fits(&draft).map(|()| draft.find(&what))
                 });
                 (self.added, self.refusal) = (added.clone().unwrap_or_default(), added.err());
                 self.focus =
@@ -129,6 +135,9 @@ impl Editor {
                 }
             }
             Edit::MakeLink => return self.make_link(ctx),
+            // The teacher has gone on editing while the workbench was loading.
+            Edit::Publish(asked, _) if asked != draft => {}
+            Edit::Publish(_, public) => return self.publish(ctx, public?),
             Edit::Address => Self::follow_address(ctx),
             Edit::Reload if shelf::draft() == draft.clone().tidied() => {}
             Edit::Reload => {
@@ -161,8 +170,25 @@ impl Editor {
         if self.draft.items.is_empty() {
             return Err("Tick at least one item, or start from a plan.".to_owned());
         }
-        self.draft = self.draft.clone().tidied();
-        let (link, is_kept) = (self.draft.encode(), shelf::keep(&self.draft));
+        let draft = self.draft.clone();
+        if !draft.items.iter().any(|item| matches!(item.what, What::Task { .. })) {
+            return self.publish(ctx, draft);
+        }
+        let parts = ctx.props().site.parts;
+        ctx.link().send_future(async move {
+            let table = (parts.workbench)().await.ok_or_else(|| NOT_LOADED.to_owned());
+            let public = table.and_then(|table| (table.without_solutions)(draft.clone()));
+            Edit::Publish(draft, public)
+        });
+        Ok(())
+    }
+
+    fn publish(&mut self, ctx: &Context<Self>, assignment: Assignment) -> Result<(), String> {
+        fits(&assignment)?;
+        self.draft = assignment.tidied();
+        let link = self.draft.encode();
+        let is_kept = shelf::keep(&self.draft) & shelf::save_draft(&self.draft);
+        students::ask_to_persist();
         ctx.props().on_made.emit(link.clone());
         (self.link, self.focus) = (Some(link), Some("assignment-link".to_owned()));
         if is_kept { Ok(()) } else { Err(shelf::UNSAVED.to_owned()) }
@@ -236,12 +262,19 @@ impl Component for Editor {
             refusal,
             trouble,
             focus,
+            // Every browser that runs the site has random numbers.
+            seed: getrandom::u64().unwrap_or_default(),
             _listeners: events.into_iter().filter_map(listen).collect(),
         }
     }
 
     fn update(&mut self, ctx: &Context<Self>, edit: Edit) -> bool {
         self.trouble = self.apply(ctx, edit).err();
+        true
+    }
+
+    fn changed(&mut self, ctx: &Context<Self>, _: &Props) -> bool {
+        ctx.link().send_message(Edit::Reload);
         true
     }
 

@@ -3,9 +3,8 @@
 use super::{Edit, Editor};
 use crate::class::assignment::{ASKS, ASKS_CHARS_MAX, Item, PAGE, PREFIX};
 use crate::class::catalog::Kind;
-use crate::class::exercise::WORKSHEET_PAGE;
 use crate::class::hand_in::in_file_name;
-use crate::class::{Assignment, Catalog, Offer, catalog, duration};
+use crate::class::{Assignment, Catalog, Offer, Worksheet, catalog, duration, worksheet};
 use crate::scenario::challenge::{NOTE_CHARS_MAX, TITLE_CHARS_MAX};
 use crate::scenario::link::LINK_CHARS_COMFORTABLE;
 use crate::scenario::words::{count, thousands};
@@ -53,13 +52,21 @@ fn plans(catalog: &Catalog, edit: &Callback<Edit>) -> Html {
             </li>
         }
     };
+    let printed = |sheet: &Worksheet| {
+        let items = count(sheet.assignment.items.len() as u64, "item");
+        html! { <li><a href={address(sheet)} target="_blank"><bdi>{ &sheet.assignment.title }</bdi></a><small>{ items }</small></li> }
+    };
     let made = shelf::made();
+    let sheets = shelf::worksheets();
     html! {
         <div class="plans">
             <ul>{ for catalog.plans.iter().take(1).map(plan) }</ul>
             <details><summary>{ "A course of twelve weeks" }</summary><ul>{ for catalog.plans.iter().skip(1).map(plan) }</ul></details>
             if !made.is_empty() {
                 <details><summary>{ "Your earlier assignments" }</summary><ul>{ for made.iter().map(plan) }</ul></details>
+            }
+            if !sheets.is_empty() {
+                <details><summary>{ "Your earlier worksheets" }</summary><ul>{ for sheets.iter().rev().map(printed) }</ul></details>
             }
         </div>
     }
@@ -81,7 +88,7 @@ fn own(state: &Editor, edit: &Callback<Edit>) -> Html {
             <p>
                 { "For a challenge, bring a run in " }<a href={page::root() + "#path"}>{ "any lesson" }</a>
                 { " to where it should start. Then choose Share, \u{201c}Turn it into a challenge\u{201d}, and \u{201c}Add it to an assignment\u{201d}. Your draft stays here meanwhile. A task is one Python file: the " }
-                <a href={page::root() + "workbench/blank/"}>{ "workbench" }</a>{ " opens it, so that you can try it first." }
+                <a href={page::root() + "workbench/blank/"}>{ "workbench" }</a>{ " opens it, so that you can try it first. No link holds its SOLUTION, so keep the file." }
             </p>
             <label class="label" for="own-link">{ "The link of a challenge, a task, or an assignment to change" }</label>
             <div class="share-row">
@@ -118,7 +125,7 @@ fn draft(state: &Editor, catalog: &Catalog, edit: &Callback<Edit>) -> Html {
                 <p class="draft-sum" role="status">{ sum }</p>
                 if state.replaced.is_some() { <button class="btn" id="plan-undo" type="button" onclick={edit.reform(|_| Edit::Undo)}>{ "Undo" }</button> }
                 if !offers.is_empty() { <button class="btn" type="button" onclick={edit.reform(|_| Edit::Replace(Assignment::default()))}>{ "Clear" }</button> }
-                if offers.iter().any(|offer| offer.kind == Kind::Exercise) { { worksheet(draft) } }
+                if offers.iter().any(|offer| offer.kind == Kind::Exercise) { { print(state) } }
                 if state.link.is_none() { <button class="btn btn-main" id="make-link" type="button" onclick={edit.reform(|_| Edit::MakeLink)}>{ icon("#i-share") }{ "Make the link" }</button> }
             </div>
             if state.proposed.is_some() { { question(draft, edit) } }
@@ -128,8 +135,12 @@ fn draft(state: &Editor, catalog: &Catalog, edit: &Callback<Edit>) -> Html {
     }
 }
 
-fn worksheet(draft: &Assignment) -> Html {
-    let href = format!("{}{WORKSHEET_PAGE}{PREFIX}{}", page::root(), draft.encode());
+fn address(sheet: &Worksheet) -> String {
+    format!("{}{}{}", page::root(), worksheet::PAGE, sheet.encode())
+}
+
+fn print(state: &Editor) -> Html {
+    let href = address(&Worksheet::of(&state.draft, &shelf::worksheets(), state.seed));
     html! { <a class="btn" {href} target="_blank">{ "Print a worksheet" }</a> }
 }
 
@@ -141,6 +152,7 @@ fn item(index: usize, item: &Item, offer: &Offer, edit: &Callback<Edit>) -> Html
             <div>
                 <a id={format!("item-{index}")} href={page::root() + &offer.page + &offer.fragment} target="_blank"><bdi>{ &offer.title }</bdi></a>
                 <small>{ format!("{} \u{b7} {} \u{b7} {}", offer.kind.label(), offer.place, duration(offer.minutes)) }</small>
+                { offers::unchecked(offer) }
                 if !offer.choices.is_empty() {
                     <p class="notice">{ "Students get different kinds of question here. For a new class, remove this item and tick one kind." }</p>
                 }
@@ -195,7 +207,8 @@ fn link(text: &str) -> Html {
             { for reach().map(alert) }
             <p>
                 <a href={address.clone()} target="_blank">{ "Try it as a student" }</a>
-                { ". Keep the link: you need it to grade in another browser. Any change makes a new link. Versions with the same items are graded together." }
+                { ". To grade in another browser, keep the link or " }<a href="#keep">{ "save your assignments" }</a>
+                { ". Any change makes a new link. Versions with the same items are graded together." }
                 if address.len() > LINK_CHARS_COMFORTABLE {
                     { format!(" It has {} characters, which is long for email or chat. Put it on your course's page.", thousands(address.len() as u64)) }
                 }
