@@ -3,6 +3,8 @@
 
 /** The reader has come to a passage once it begins above this share of the text's height. */
 export const READING_LINE = 0.5;
+/** Their paragraph is the one that begins nearest to this share, and a link puts it there. */
+export const PARAGRAPH_LINE = 1 / 3;
 /** They have left one that ends above this share. A link to the next heading leaves its last lines in the window. */
 const LEAVING_LINE = 1 / 3;
 /** A listing keeps its run while its rules reach below this share, so that the last of them can be watched too. */
@@ -71,6 +73,17 @@ export function passageInView({ asked }, layout) {
 }
 
 /**
+ * How far the text has to scroll back, in px, until scrolling alone would bring up this passage. A reader who returns to that
+ * position then finds the run that they made there.
+ * @type {(layout: Layout, passage: Passage) => number}
+ */
+export function overshoot(layout, passage) {
+  const next = layout.boxes.find((box) => box.index > (passage ?? -1));
+  if (!next || passageInView(START, layout) === passage) return 0;
+  return Math.max(0, Math.ceil(layout.height * READING_LINE - next.top) + 1);
+}
+
+/**
  * Whether a card's instructions are in the window, while the stage has the run of a passage or a figure.
  * @type {(state: State, layout: Layout) => boolean}
  */
@@ -103,6 +116,6 @@ export const usedHere = (state, layout) => ({ ...state, used: passageInView(stat
 
 /**
  * The reader has asked for a passage whose run the playground opens by itself.
- * @type {(passage: number) => State}
+ * @type {(passage: Passage) => State}
  */
 export const askedFor = (passage) => ({ marked: passage, used: passage, asked: passage, hasLeftUsed: false });

@@ -16,7 +16,7 @@ fn fresh(page: &Page) -> Page {
     Page::with((**page.lesson()).clone(), (**page.views()).clone())
 }
 
-fn address(page: &Page) -> Option<String> {
+pub fn address(page: &Page) -> Option<String> {
     page.keep().unwrap().fragment()
 }
 

@@ -62,6 +62,7 @@ mod promises;
 mod puzzles;
 mod revisions;
 mod scenes;
+mod scrolling_back;
 mod searching;
 mod second_faults;
 mod setting_up;

@@ -6,21 +6,21 @@ use faultline::sim::timeline::Entry;
 use faultline::sim::{Choice, Intervention, NodeId, Status};
 use presenter::action::{Action, Setting, Walking};
 use presenter::controller::teach::Teaching;
-use presenter::controller::{Effect, Figure, Input, Place, RUNS_MAX, TextPart, UsedPart};
+use presenter::controller::{Figure, Input, Place, RUNS_MAX, TextPart, UsedPart};
 
-const RUN: &str = "crash-the-leader";
+pub const RUN: &str = "crash-the-leader";
 const PREVIOUS: Option<&str> = Some("Back to the previous run");
 
-fn figure(start_us: u64) -> TextPart {
+pub fn figure(start_us: u64) -> TextPart {
     let id = format!("picture-{start_us}");
     TextPart::Figure(Figure { id, scenario: RUN.to_owned(), start_us, end_us: start_us + 100_000 })
 }
 
-fn card(id: &str) -> TextPart {
+pub fn card(id: &str) -> TextPart {
     TextPart::Card(id.to_owned())
 }
 
-fn section(name: &str) -> TextPart {
+pub fn section(name: &str) -> TextPart {
     TextPart::Section(passage(name))
 }
 
@@ -29,7 +29,7 @@ fn scroll(page: &mut Page, part: TextPart) {
 }
 
 /// Crashes a node, or restarts it if it is down.
-fn toggle(page: &mut Page, node: u16) {
+pub fn toggle(page: &mut Page, node: u16) {
     let node = NodeId(node);
     let status = page.session().run.timeline.borrow().clock().world().status(node);
     let choice = if status == Status::Down { Choice::Restart(node) } else { Choice::Crash(node) };
@@ -50,92 +50,10 @@ fn with_a_crash() -> Page {
 }
 
 /// What the page shows of the runs that are not on the stage.
-fn offstage(page: &Page) -> impl PartialEq + std::fmt::Debug + use<> {
+pub fn offstage(page: &Page) -> impl PartialEq + std::fmt::Debug + use<> {
     let cards = (0..page.lesson().experiments.len()).filter(|index| !page.is_on_stage(*index));
     let cards = Vec::from_iter(cards.map(|index| page.try_of(index)));
     (cards, page.way_back(), page.has_returned(), page.offers_original())
-}
-
-#[test]
-fn after_any_moves_scrolls_choices_setups_and_reloads_each_place_has_its_run() {
-    let lesson = Page::of("08");
-    let of_preset = |id: &str| {
-        let preset = lesson.presets().into_iter().find(|preset| preset.id == id).unwrap();
-        (section(&preset.scenario.unwrap()), Some(preset.id))
-    };
-    let mut places = vec![of_preset("bully"), of_preset("textbook-bully")];
-    let parts = [TextPart::Opening, section(RUN), figure(1_190_000), figure(900_000)];
-    let cards = [card("crash"), card("two-leaders")];
-    places.extend(parts.into_iter().chain(cards).map(|part| (part, None)));
-    let opening = places.iter().position(|(part, _)| *part == TextPart::Opening).unwrap();
-
-    let mut returns = 0;
-    for seed in 1..=12_u64 {
-        let mut state = seed;
-        let mut below = |bound: usize| {
-            state = state.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1);
-            (state >> 33) as usize % bound
-        };
-        let mut page = Page::of("08");
-        let mut expected: Vec<Option<Work>> = vec![None; places.len()];
-        let mut here = opening;
-        let mut latest = None;
-
-        for step in 0..40 {
-            let what = format!("seed {seed}, step {step}");
-            let is_at_card = matches!(places[here].0, TextPart::Card(_));
-            match below(8) {
-                0 | 1 if page.session().decision().is_none() => {
-                    toggle(&mut page, below(3) as u16);
-                    page.watch(below(500) as f64, |_| false);
-                    expected[here] = Some(work(&page));
-                    latest = Some(here);
-                }
-                2 if !is_at_card && expected[here].is_some() => {
-                    let before = work(&page);
-                    page.act(Action::Set(Setting::Seed(100 + step)));
-                    assert_eq!(page.way_back(), PREVIOUS, "{what}");
-                    if below(2) == 0 {
-                        page = reloaded(&page);
-                        page.act(Action::BackToOwnRun);
-                        assert_eq!(work(&page), before, "{what}");
-                    }
-                    expected[here] = Some(work(&page));
-                    latest = Some(here);
-                }
-                3 => {
-                    let after = reloaded(&page);
-                    assert_eq!(
-                        (offstage(&after), work(&after)),
-                        (offstage(&page), work(&page)),
-                        "{what}"
-                    );
-                    page = after;
-                }
-                4 if page.way_back().is_some() && page.way_back() != PREVIOUS => {
-                    page.act(Action::BackToOwnRun);
-                    here = latest.unwrap();
-                    assert_eq!(Some(work(&page)), expected[here], "{what}");
-                }
-                _ => {
-                    let next = (here + 1 + below(places.len() - 1)) % places.len();
-                    match &places[next] {
-                        (_, Some(id)) if below(2) == 0 => page.act(Action::Algorithm(id.clone())),
-                        (part, _) => scroll(&mut page, part.clone()),
-                    }
-                    here = next;
-                    assert_eq!(page.has_returned().then(|| work(&page)), expected[here], "{what}");
-                    returns += usize::from(page.has_returned());
-                }
-            }
-        }
-
-        for (index, (part, _)) in places.iter().enumerate() {
-            scroll(&mut page, part.clone());
-            assert_eq!(page.is_changed().then(|| work(&page)), expected[index], "{seed} {part:?}");
-        }
-    }
-    assert!(returns > 30, "{returns}");
 }
 
 #[test]
@@ -180,6 +98,8 @@ fn a_card_keeps_its_try_when_the_reader_changes_the_number_of_nodes() {
 
     scroll(&mut page, section(RUN));
     scroll(&mut page, card("two-leaders"));
+    assert_eq!(page.session().run.scenario.nodes, 3);
+    page.act(Action::OpenCard("two-leaders".to_owned()));
     assert_eq!((work(&page), page.experiment().is_some()), (own, true));
 }
 
@@ -237,23 +157,6 @@ fn a_note_stays_with_its_run() {
 
     scroll(&mut page, TextPart::Opening);
     assert_eq!(received(&page).session().run.extras.note, "Who leads?");
-}
-
-#[test]
-fn a_link_opens_at_its_senders_card_figure_or_heading() {
-    for (part, anchor) in [
-        (card("two-leaders"), "experiment-two-leaders"),
-        (figure(900_000), "picture-900000"),
-        (section(RUN), "at-work"),
-    ] {
-        let mut sender = Page::of("08");
-        sender.controller.env_mut().heading = "at-work".to_owned();
-        scroll(&mut sender, part);
-        toggle(&mut sender, 1);
-
-        let shown = Effect::ShowOrigin(vec![anchor.to_owned(), "a=raft".to_owned()]);
-        assert!(received(&sender).effects.contains(&shown), "{anchor}");
-    }
 }
 
 /// A page after a reload, in a tab whose work a release without places has stored as this text.

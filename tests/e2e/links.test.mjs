@@ -20,7 +20,7 @@ const BROKEN = [
   ['whose end is missing', GOOD.slice(0, 16), `This link was cut short: its end is missing. ${AGAIN}`],
   ['of which one letter is left', 'A', `This link was cut short: its end is missing. ${AGAIN}`],
   ['with one letter changed', changed(20, another(GOOD[20])), `This link is damaged: some of its characters were changed. ${AGAIN}`],
-  ['of a later version', seal([0], 9), 'This link was made by a newer version of the page (format 9). Reload the page to get that version.'],
+  ['of a later version', seal([0], 10), 'This link was made by a newer version of the page (format 10). Reload the page to get that version.'],
   ['that goes on after its end', seal([...unseal(GOOD).body, 7, 7]), 'This link has extra characters at its end. Ask for it again.'],
   ['of a lesson that is not here', linkText({ topic: 99 }), "This link cannot be played here. It belongs to lesson 99. Open that lesson's page and try it there."],
   ['of an unknown algorithm', linkText({ algorithm: 77 }), 'This link cannot be played here. It names algorithm number 77, which this lesson does not have.'],

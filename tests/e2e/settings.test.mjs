@@ -36,7 +36,7 @@ readerTest('the main numbers are in view, are taken as typed, and outlast Reset'
   await type(page, 'Latency, at least', '700');
   await type(page, 'Latency, at most', '900 ms');
   await type(page, 'Messages lost', '0,5');
-  await page.getByText('Enter a number from 0 to 100.').waitFor();
+  await page.getByText('Write 0.5: a comma only separates thousands.').waitFor();
 
   await control(page, 'Reset').click();
   await titleIs(page, '5 nodes · 12.5% loss · 700 to 900 ms latency');

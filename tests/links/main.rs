@@ -15,6 +15,7 @@ mod origins;
 mod packed;
 mod progress;
 mod repeats;
+mod sections;
 
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -433,8 +434,8 @@ fn each_kind_of_broken_link_gets_its_own_sentence() {
         ),
         (
             "newer",
-            sealed(9, &body()),
-            "This link was made by a newer version of the page (format 9). Reload the page to get that version.",
+            sealed(10, &body()),
+            "This link was made by a newer version of the page (format 10). Reload the page to get that version.",
         ),
         (
             "version 0",

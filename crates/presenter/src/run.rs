@@ -34,7 +34,7 @@ pub struct Run {
     /// The extras that came with a shared run.
     pub extras: Rc<Extras>,
     /// Where in its lesson it began.
-    pub origin: Option<Origin>,
+    pub origin: Option<Box<Origin>>,
     /// The deeds and commands that menus offer first, by name.
     pub first: Rc<[String]>,
     /// The command that an experiment asks for now. Its form opens with these arguments.
@@ -110,7 +110,7 @@ impl Run {
     pub fn link(&self, note: String, difference: Option<Difference>) -> Result<String, Invalid> {
         let scenario = self.scenario.share(&self.timeline());
         let extras = Extras { note, challenge: self.challenge().cloned() };
-        link::encode_compared(&scenario, &extras, self.origin.as_ref(), difference)
+        link::encode_compared(&scenario, &extras, self.origin.as_deref(), difference)
     }
 
     /// The challenge that it is in.

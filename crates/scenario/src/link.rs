@@ -8,13 +8,12 @@
 //!   version 6   as 5, with postcard(RawOrigin) before that bool
 //!   version 7   as 5, with postcard(Option<RawOrigin>) · postcard(RawDifference) before that bool
 //!   version 8   as 5, with postcard(RawOrigin, anchor: str, Option<RawDifference>) before that bool
+//!   version 9   as 5, with tagged sections before that bool (`link/sections.rs`)
 //! ```
 //!
-//! A run whose [`Origin`] has an anchor is written as version 8, another comparison as version 7,
-//! another run with an origin as version 6, and else one with a fingerprint of its events as version
-//! 5. Any other is written in the
-//! lowest version that fits it: 2 if it has extras, 3 or 4 if an action was applied to many nodes
-//! at once.
+//! A run is written in the lowest version that fits it: 9 if its [`Origin`] has a passage or a
+//! paragraph, 8 if that has an anchor, 7 for a comparison, 6 with an origin, 5 with a fingerprint
+//! of its events, 3 or 4 if an action was applied to many nodes at once, and 2 if it has extras.
 //!
 //! Links must work forever, so every version keeps its decoder and has golden tests. Links are
 //! untrusted input: the length is checked before parsing, counts are bounded by the remaining
@@ -23,6 +22,7 @@
 mod difference;
 mod origin;
 mod repeats;
+mod sections;
 
 pub use origin::Origin;
 
@@ -37,6 +37,7 @@ use engine::sim::hash::stable_hash;
 use engine::sim::timeline::Entry;
 use engine::sim::{Conditions, Intervention, Params, Position};
 use origin::RawOrigin;
+use sections::{RawReading, RawSections, Sections};
 use serde::{Deserialize, Serialize};
 use std::fmt;
 use topics::Topic;
@@ -55,6 +56,8 @@ const VERSION_ORIGIN: u8 = 6;
 const VERSION_COMPARED: u8 = 7;
 /// The format version for a run that names where in the text it was sent from.
 const VERSION_ANCHORED: u8 = 8;
+/// The format version with tagged sections, to which all later additions belong.
+const VERSION_SECTIONS: u8 = 9;
 /// The maximum input length that the decoder accepts.
 pub const LINK_CHARS_MAX: usize = 65_536;
 /// Links up to this length survive email, chat, and address bars. Longer runs should be shared as
@@ -219,7 +222,10 @@ pub fn encode_compared(
     if scenario.moment.is_of_events() || origin.is_some() || difference.is_some() {
         version = VERSION_EVENTS;
         body.extend(postcard::to_allocvec(&repeats).unwrap_or_default());
-        if let Some(origin) = origin.filter(|origin| !origin.anchor.is_empty()) {
+        if let Some(origin) = origin.filter(|origin| origin.has_passage_or_paragraph()) {
+            version = VERSION_SECTIONS;
+            body.extend(sections::encode(origin, difference));
+        } else if let Some(origin) = origin.filter(|origin| !origin.anchor.is_empty()) {
             version = VERSION_ANCHORED;
             let anchored =
                 (RawOrigin::of(origin), &*origin.anchor, difference.map(RawDifference::of));
@@ -337,7 +343,7 @@ pub fn summary(text: &str) -> Result<Summary, LinkError> {
 pub fn origin(text: &str) -> Option<Origin> {
     let sealed = Sealed::of(text).ok()?;
     let parsed = parse(&sealed, Some(|bytes| postcard::take_from_bytes(bytes))).ok()?;
-    parsed.origin.map(|origin| origin.into_origin(parsed.anchor))
+    parsed.sections.origin.map(|origin| origin.into_origin(parsed.sections.reading))
 }
 
 /// How the second run of a comparison's link differs; `None` for any other text. [`decode`] checks
@@ -345,7 +351,7 @@ pub fn origin(text: &str) -> Option<Origin> {
 pub fn difference(text: &str) -> Option<Difference> {
     let sealed = Sealed::of(text).ok()?;
     let parsed = parse(&sealed, Some(|bytes| postcard::take_from_bytes(bytes))).ok()?;
-    parsed.difference.map(RawDifference::into_difference)
+    parsed.sections.difference.map(RawDifference::into_difference)
 }
 
 /// A link that is base64-decoded but not yet parsed.
@@ -397,7 +403,7 @@ impl Sealed {
                 let version = if is_packed { written - PACKED } else { written };
                 Ok(Sealed { version, is_packed, bytes, has_trailing })
             }
-            version @ VERSION_EVENTS..=VERSION_ANCHORED => {
+            version @ VERSION_EVENTS..=VERSION_SECTIONS => {
                 Ok(Sealed { version, is_packed: true, bytes, has_trailing })
             }
             newer => Err(LinkError::Newer(newer)),
@@ -414,9 +420,9 @@ fn unseal<'a>(
     reads: Option<Reads>,
     topics: &'static [Topic],
 ) -> Result<(Scenario, RawExtras<'a>), LinkError> {
-    let Parsed { raw, said, difference, .. } = parse(sealed, reads)?;
+    let Parsed { raw, said, sections } = parse(sealed, reads)?;
     let scenario = from_raw(raw, topics).map_err(LinkError::Invalid)?;
-    if let Some(difference) = difference {
+    if let Some(difference) = sections.difference {
         difference.validate(&scenario).map_err(LinkError::Invalid)?;
     }
     Ok((scenario, said))
@@ -426,9 +432,7 @@ fn unseal<'a>(
 struct Parsed<'a> {
     raw: RawScenario,
     said: RawExtras<'a>,
-    origin: Option<RawOrigin<'a>>,
-    anchor: &'a str,
-    difference: Option<RawDifference>,
+    sections: Sections<'a>,
 }
 
 fn parse(sealed: &Sealed, reads: Option<Reads>) -> Result<Parsed<'_>, LinkError> {
@@ -463,8 +467,14 @@ fn parse(sealed: &Sealed, reads: Option<Reads>) -> Result<Parsed<'_>, LinkError>
         }
         _ => (None, "", None, rest),
     };
+    let (tagged, rest) = match sealed.version {
+        VERSION_SECTIONS => postcard::take_from_bytes::<RawSections<'_>>(rest)
+            .map(|(tagged, rest)| (Some(tagged), rest))
+            .map_err(refuse)?,
+        _ => (None, rest),
+    };
     let (has_extras, rest) = match sealed.version {
-        VERSION_EVENTS..=VERSION_ANCHORED => postcard::take_from_bytes(rest).map_err(refuse)?,
+        VERSION_EVENTS..=VERSION_SECTIONS => postcard::take_from_bytes(rest).map_err(refuse)?,
         version => (version == VERSION_EXTRAS, rest),
     };
     let (said, rest) = if has_extras {
@@ -480,7 +490,14 @@ fn parse(sealed: &Sealed, reads: Option<Reads>) -> Result<Parsed<'_>, LinkError>
         return Err(LinkError::Damaged);
     }
     repeats::unpack(&mut raw.journal, &repeats).ok_or(LinkError::Damaged)?;
-    Ok(Parsed { raw, said, origin, anchor, difference })
+
+    let sections = match tagged {
+        Some(tagged) => sections::decode(tagged)?,
+        None => {
+            Sections { difference, origin, reading: RawReading { anchor, ..Default::default() } }
+        }
+    };
+    Ok(Parsed { raw, said, sections })
 }
 
 fn elevate_extras(said: &RawExtras<'_>, scenario: &Scenario) -> Result<Extras, Invalid> {

@@ -3,8 +3,15 @@
 /// What wrapping and quoting put into a link besides white space, as typed and as a browser escapes it.
 const INSERTED: [&str; 9] =
     [">", "\u{200b}", "%3E", "%E2%80%8B", "%20", "%09", "%0A", "%0D", "%C2%A0"];
-const ESCAPED: [(&str, char); 5] =
-    [("%23", '#'), ("%3F", '?'), ("%3D", '='), ("%26", '&'), ("&amp;", '&')];
+const ESCAPED: [(&str, char); 7] = [
+    ("%23", '#'),
+    ("%3F", '?'),
+    ("%3D", '='),
+    ("%26", '&'),
+    ("&amp;", '&'),
+    ("%2D", '-'),
+    ("%5F", '_'),
+];
 /// The keys that may follow the first in a fragment.
 const LATER_KEYS: [&str; 2] = ["&s=", "&says="];
 
@@ -101,6 +108,7 @@ mod tests {
             }
         }
         assert_eq!(clean_link("#v%3D2&amp;s=Ab"), "#v=2&s=Ab");
+        assert_eq!(clean_link("#w=A%5Fb%2dc%2D)."), "#w=A_b-c-");
     }
 
     #[test]

@@ -4,7 +4,7 @@
 use crate::lessons::preset;
 use crate::ui::browser::{keeping, page};
 use gloo::events::EventListener;
-use presenter::controller::{Controller, Figure, Input, TextPart, UsedPart};
+use presenter::controller::{Controller, Figure, Input, Reading, TextPart, UsedPart};
 use web_sys::Element;
 use yew::Callback;
 
@@ -41,15 +41,24 @@ pub fn go_to_preset(id: &str) {
     page::announce("preset-chosen", "");
 }
 
-/// Has `assets/following.js` bring up the first of these ids that the text has, for a run that was sent.
-pub fn go_to_origin(ids: &[String]) {
-    page::announce("link-received", &ids.join(" "));
+/// Has `assets/following.js` bring up the first of these names that the text has, for a run that was sent.
+pub fn go_to_origin(names: &[String]) {
+    page::announce("link-received", &names.join(" "));
 }
 
-/// The id of the heading that the reader is at; empty on a page without a lesson's text.
-pub fn heading() -> String {
-    let playground = page::playground();
-    playground.and_then(|playground| playground.get_attribute("data-heading")).unwrap_or_default()
+/// Has `assets/following.js` bring up the part at which the reader has made the run on the stage.
+pub fn go_to_part(text_part: &TextPart, paragraph: &str) {
+    page::announce("run-returned", &format!("{} {paragraph}", text_part.name()));
+}
+
+/// Where the reader is; `None` on a page without a lesson's text.
+pub fn reading() -> Option<Reading> {
+    let playground = page::playground()?;
+    Some(Reading {
+        heading: playground.get_attribute("data-heading")?,
+        paragraph: playground.get_attribute("data-paragraph").unwrap_or_default(),
+        text_part: marked_part().unwrap_or(TextPart::Opening),
+    })
 }
 
 fn marked_part() -> Option<TextPart> {

@@ -222,7 +222,7 @@ impl Component for Playground {
             self.frame = None;
         } else {
             env.reduces_motion = page::reduced_motion();
-            env.heading = following::heading();
+            env.reading = following::reading();
         }
         env.explainer = TOOLS.get().loaded().map(|tools| tools.explainer);
         let input = match input {
@@ -314,7 +314,8 @@ impl Playground {
             }
             Effect::RememberLab(is_lab) => memory::remember_lab(is_lab),
             Effect::ShowPreset(id) => following::go_to_preset(&id),
-            Effect::ShowOrigin(ids) => following::go_to_origin(&ids),
+            Effect::ShowOrigin(names) => following::go_to_origin(&names),
+            Effect::ShowPart(text_part, paragraph) => following::go_to_part(&text_part, &paragraph),
             Effect::ForgetAddress => keeping::forget(),
             Effect::Start(worker, order) => {
                 let tell = ctx

@@ -53,6 +53,15 @@ impl SliderProps {
         let SliderProps { min, max, number_format, .. } = *self;
         let step = self.step.max(1);
         let number = typed.trim().trim_end_matches(self.unit.label).trim_end();
+        let pointed = number.replace(',', ".");
+        if number != pointed
+            && number_format.value(number).is_none()
+            && pointed.parse::<f64>().is_ok()
+        {
+            self.read(&pointed)?;
+            return Err(format!("Write {pointed}: a comma only separates thousands."));
+        }
+
         let value = number_format.value(number).filter(|value| (min..=max).contains(value));
         value.filter(|value| (value - min) % step == 0).ok_or_else(|| {
             let [least, most, apart] = [min, max, step].map(|value| number_format.in_words(value));
@@ -173,9 +182,12 @@ pub fn pick(
     chosen: usize,
     onset: Callback<usize>,
 ) -> Html {
-    let onchange = onset.reform(|event: Event| {
+    let onchange = onset.reform(move |event: Event| {
         let select: web_sys::HtmlSelectElement = event.target_unchecked_into();
-        usize::try_from(select.selected_index()).unwrap_or(0)
+        let picked = usize::try_from(select.selected_index()).unwrap_or(0);
+        // The choice may be refused, and then nothing is drawn again.
+        select.set_selected_index(i32::try_from(chosen).unwrap_or(0));
+        picked
     });
     // An option that the reader has once picked ignores `selected`, so a new value gets new options.
     html! {

@@ -62,7 +62,7 @@ impl Controller {
     /// The reader is using the playground, which counts as a visit to the lesson.
     fn note_activity(&mut self) {
         self.session.panels.is_listing = false;
-        self.session.note_anchor(&self.env.heading);
+        self.note_place_of_use();
         if !self.is_visited {
             self.is_visited = true;
             self.effects.push(Effect::Visit);

@@ -6,12 +6,23 @@ use crate::action::Action;
 use scenario::search::task::TaskUpdate;
 use std::rc::Rc;
 
+/// Where in the text the reader is.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Reading {
+    /// The part in view, or the one that they have asked for.
+    pub text_part: TextPart,
+    /// The id of the heading that they are under.
+    pub heading: String,
+    /// The page's name for their paragraph; empty if that part has none in view.
+    pub paragraph: String,
+}
+
 /// What only the page knows. It keeps this up to date.
 pub struct Environment {
     /// Whether the reader wants as little motion as possible.
     pub reduces_motion: bool,
-    /// The id of the heading that the reader is at; empty without a text.
-    pub heading: String,
+    /// Where the reader is; `None` without a text.
+    pub reading: Option<Reading>,
     /// What a replay is sliced by. Until the page sets it, each is done in one piece.
     pub stopwatch: Stopwatch,
     /// What answers "Why?". In a browser, the page sets it once it has loaded.
@@ -24,7 +35,7 @@ impl Default for Environment {
     fn default() -> Self {
         Environment {
             reduces_motion: false,
-            heading: String::new(),
+            reading: None,
             stopwatch: || 0.0,
             #[cfg(target_arch = "wasm32")]
             explainer: None,
@@ -89,8 +100,10 @@ pub enum Effect {
     Choose(u16, i64),
     /// Put the preset with this id into the address, and bring up its section.
     ShowPreset(String),
-    /// Bring up the first of these ids that the text has, unless the reader has scrolled already.
+    /// Bring up the first of these names that the text has, unless the reader has scrolled already.
     ShowOrigin(Vec<String>),
+    /// Bring up this part of the text, at the paragraph with this name if it has that.
+    ShowPart(TextPart, String),
     /// Take the run out of the address.
     ForgetAddress,
     /// Once drawn, focus the element with this id.

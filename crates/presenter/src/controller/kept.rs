@@ -3,9 +3,9 @@
 //! A reload may bring a new version of the site. So runs are stored as links, a field that is
 //! missing has its default, and a field keeps its stored name.
 
-use super::Place;
 use super::experiment::TrySummary;
 use super::search::Explore;
+use super::{Place, TextPart};
 use serde::{Deserialize, Serialize};
 use std::rc::Rc;
 
@@ -61,6 +61,8 @@ pub struct KeptRun {
     pub(super) branch: u32,
     /// Higher for a run that the reader has worked on later; 0 while they are at it.
     pub(super) order: u32,
+    /// Where in the text the reader has made it; `None` without a text, or from an earlier release.
+    pub(super) text_part: Option<TextPart>,
     /// The id of the reader's experiment.
     pub(super) experiment: Option<String>,
     /// What that experiment's card shows.

@@ -50,7 +50,7 @@ pub mod teach;
 pub mod walkthrough;
 pub mod why;
 
-pub use effect::{Effect, Environment, Input, Worker};
+pub use effect::{Effect, Environment, Input, Reading, Worker};
 pub use flows::external::ExternalRun;
 pub use flows::figures::Figure;
 pub use flows::following::{TextPart, UsedPart};
@@ -164,7 +164,7 @@ impl Controller {
             }
             Input::Resume(kept, fragment) => self.resume(*kept, &fragment),
             Input::InView(text_part, own) => self.follow_text(text_part, own),
-            Input::ShowThis(id) => self.resume_following(&id),
+            Input::ShowThis(id) => self.show_still(&id),
             Input::PressFigure(figure, time_us) => self.press_figure(figure, time_us),
             Input::Presenting(is_on) => {
                 self.set_presenting(is_on);

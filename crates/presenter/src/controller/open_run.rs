@@ -226,7 +226,7 @@ impl OpenRun {
             Run::new(&self.timeline, &self.scenario, self.edits, self.edited.clone(), &self.extras);
         (run.first, run.hides_network) = (Rc::clone(&self.first), self.hides_network);
         run.rules.clone_from(&self.rules);
-        run.origin.clone_from(&self.source.origin);
+        run.origin = self.source.origin.clone().map(Box::new);
         run
     }
 

@@ -2,7 +2,9 @@
 
 use super::comparison::Comparison;
 use super::decision::{Deciding, Phase};
+use super::effect::Reading;
 use super::experiment::Attempt;
+use super::flows::following::TextPart;
 use super::flows::local_view::LocalViewer;
 use super::kept::KeptRun;
 use super::open_run::OpenRun;
@@ -30,6 +32,8 @@ pub struct Session {
     pub run: OpenRun,
     /// Where it belongs.
     pub place: Place,
+    /// The part of the text that has brought it up, or else the one at which the reader first used it.
+    pub(super) made_at: Option<TextPart>,
     /// The frame of the passage, figure, or question that it belongs to.
     pub frame: Option<Frame>,
     /// Its [`KeptRun::order`], from the reader's return until their next move; otherwise 0.
@@ -71,6 +75,7 @@ impl Session {
         Session {
             run,
             place,
+            made_at: None,
             frame: None,
             order: 0,
             teach: Rc::default(),
@@ -127,16 +132,26 @@ impl Session {
         self.view_state.tab = self.panels.open(tab);
     }
 
-    /// Notes where the run's link opens the text: at its card or figure, or else at this heading.
-    pub(super) fn note_anchor(&mut self, heading: &str) {
+    /// The part of the text at which it stays.
+    pub(super) fn text_part(&self) -> Option<TextPart> {
+        self.place.text_part().or_else(|| self.made_at.clone())
+    }
+
+    /// Notes where the run's link opens the text: at its card or figure, or else where the reader is.
+    pub(super) fn note_anchor(&mut self, reading: Option<&Reading>) {
         let Some(origin) = &mut self.run.source.origin else { return };
-        origin.anchor = match &self.place {
-            Place::Card(id) | Place::OffCard(id) => format!("experiment-{id}"),
-            Place::Figure(figure) => figure.id.clone(),
-            Place::Link(_) => return,
-            _ if heading.is_empty() => return,
-            _ => heading.to_owned(),
-        };
+        if let Some(own) = self.place.text_part() {
+            origin.anchor = own.name();
+            origin.passage.clear();
+            origin.paragraph.clear();
+        } else if let Some(reading) = reading.filter(|_| !matches!(self.place, Place::Link(_))) {
+            origin.anchor.clone_from(&reading.heading);
+            origin.paragraph.clone_from(&reading.paragraph);
+            origin.passage = match &reading.text_part {
+                TextPart::Opening => String::new(),
+                passage => passage.name(),
+            };
+        }
     }
 
     /// What the page is explaining, stop by stop.

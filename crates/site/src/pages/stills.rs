@@ -131,12 +131,17 @@ fn shows(html: &str, frame: &Frame) -> bool {
 /// The empty drawing keeps the picture's room, since the page's policy allows no `style`.
 fn figure(slot: &Slot<'_>, title: &str, picture: &FramePicture) -> Markup {
     let (width, height) = picture.size;
+    // The opening has its scenario's note, which tells of the whole run and not of this moment.
+    let lead = match (slot.line, slot.frame.at_us) {
+        (Some(_), _) => "",
+        (None, 0) => "The start of this run: ",
+        (None, _) => "In this run: ",
+    };
     html! {
         figure class="still" data-frame=(slot.frame.id) {
             div class="still-sheet" inert { svg viewBox={ "0 0 " (width) " " (height) } {} }
             button type="button" aria-label={ "Show this: " (title) } { (icon("up")) }
-            // The opening has its scenario's note, which tells what is yet to come.
-            figcaption { @if slot.line.is_none() { "The start of this run: " } (slot.caption) }
+            figcaption { (lead) (slot.caption) }
         }
     }
 }

@@ -142,6 +142,9 @@ fn value(props: &PanelsProps, difference: Difference) -> Html {
         .and_then(|index| props.run.timeline().setup().algorithm.params().get(usize::from(index)));
     let (min, max, step, unit) = match spec.map(|spec| spec.kind) {
         Some(ParamKind::Choice(options)) => {
+            let possible =
+                |index| super::settings::possible_options(&props.run, index, options, value);
+            let options = index.map_or(options, possible);
             let names: Vec<AttrValue> =
                 options.iter().map(|words| AttrValue::Static(words)).collect();
             let onset = onset.reform(|chosen| i64::try_from(chosen).unwrap_or(0));

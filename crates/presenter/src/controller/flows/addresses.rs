@@ -16,7 +16,8 @@ impl Controller {
     /// Opens what an address asks for. Following a link does not count as working on the lesson.
     pub(crate) fn follow_address(&mut self, fragment: &str) -> Done {
         let before = Rc::clone(&self.session.run.scenario);
-        self.open_address(fragment)?;
+        // On a phone, only the open playground shows why a link was refused.
+        self.open_address(fragment).inspect_err(|_| self.session.expand_sheet())?;
         if !Rc::ptr_eq(&before, &self.session.run.scenario) {
             self.note_addressed();
         }

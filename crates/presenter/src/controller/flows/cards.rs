@@ -30,7 +30,7 @@ impl Controller {
     /// Brings up a card's try at the reader's request. One that is on the stage goes on where it is.
     pub(crate) fn open_card(&mut self, id: &str) -> Done {
         if !self.is_readers_turn_in(id) {
-            self.visit(&Place::Card(id.to_owned()))?;
+            self.visit(&Place::Card(id.to_owned()), None)?;
         }
 
         self.session.choose_attempt();
@@ -69,7 +69,7 @@ impl Controller {
     fn kept_try(&self, experiment: &Experiment) -> Option<&KeptRun> {
         let place = Place::Card(experiment.id.clone());
         let resumed = self.session.once_open.resumes.as_deref();
-        resumed.filter(|_| self.session.place == place).or(self.places.get(&place))
+        resumed.filter(|_| self.session.place == place).or(self.places.get(&place, None))
     }
 
     /// Whether the stage has the experiment with this index.

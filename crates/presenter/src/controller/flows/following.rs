@@ -3,11 +3,12 @@
 use super::opening::OldRun;
 use crate::controller::permissions::Kind;
 use crate::controller::source::OpenedBy;
-use crate::controller::{Controller, Done, Figure, Mode, Place};
+use crate::controller::{Controller, Done, Figure, Mode, Place, Session};
 use lessons::frame::Frame;
+use serde::{Deserialize, Serialize};
 
-/// A part of a lesson's text that is about one run.
-#[derive(Clone, PartialEq, Eq, Debug)]
+/// A part of a lesson's text that is about one run. A tab stores these, so a variant keeps its name.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum TextPart {
     /// All that comes before the first section that names a run.
     Opening,
@@ -26,6 +27,19 @@ pub enum TextPart {
     },
 }
 
+impl TextPart {
+    /// What links call it, and `assets/following/landing.js` finds it by.
+    pub fn name(&self) -> String {
+        match self {
+            TextPart::Opening => "top".to_owned(),
+            TextPart::Section(id) => format!("run={id}"),
+            TextPart::Card(id) => format!("experiment-{id}"),
+            TextPart::Figure(figure) => figure.id.clone(),
+            TextPart::Rules { preset, .. } => format!("rules={preset}"),
+        }
+    }
+}
+
 /// Where the part of the text is at which the reader last used the playground.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum UsedPart {
@@ -39,26 +53,40 @@ impl Controller {
     /// Shows the run of a part at rest, unless the reader is busy with the one that it would replace.
     pub(crate) fn follow_text(&mut self, text_part: TextPart, used_part: UsedPart) -> Done {
         let (place, frame) = self.place_and_frame(&text_part)?;
-        // An algorithm that was chosen from the list starts at its beginning.
-        let is_shown =
-            place == self.session.place && (frame == self.session.frame || self.is_chosen_preset());
-        let is_used_here = self.is_in_use() && used_part == UsedPart::InView;
-        if is_shown || is_used_here || self.holds_picture() {
+        let is_shown = match self.session.text_part() {
+            Some(own) => own == text_part,
+            None if place != self.session.place => false,
+            // An algorithm that was chosen from the list starts at its beginning.
+            None => frame == self.session.frame || self.is_chosen_preset() || self.is_changed(),
+        };
+        if is_shown {
+            if self.is_changed() {
+                self.session.frame = frame;
+            }
             return Ok(());
         }
 
-        if self.places.get(&place).is_some() || !self.fits(&text_part) {
-            return self.show_part(place, frame);
+        let is_used = self.is_in_use() || self.is_chosen_preset();
+        if is_used && used_part == UsedPart::InView || self.holds_picture() {
+            return Ok(());
         }
+        if self.places.left_at(&text_part, &place).is_some() || !self.fits(&text_part) {
+            return self.show_part(text_part);
+        }
+
         // A run that the reader has only watched is as good for this place as the place's own.
         if !self.is_readers_run() && !self.is_changed() {
             self.session.place = place;
+            self.session.made_at = Some(text_part);
         }
         self.session.frame = None;
         Ok(())
     }
 
-    fn place_and_frame(&self, text_part: &TextPart) -> Result<(Place, Option<Frame>), String> {
+    pub(super) fn place_and_frame(
+        &self,
+        text_part: &TextPart,
+    ) -> Result<(Place, Option<Frame>), String> {
         Ok(match text_part {
             TextPart::Opening => (self.first_place(), None),
             TextPart::Section(id) => {
@@ -71,33 +99,51 @@ impl Controller {
         })
     }
 
+    /// Whether the reader has chosen the run from the list, and has yet to use it.
     fn is_chosen_preset(&self) -> bool {
-        self.addressed.is_preset && self.session.run.source.opened_by == OpenedBy::Page
+        self.addressed.is_preset
+            && self.session.run.source.opened_by == OpenedBy::Page
+            && self.session.text_part().is_none()
     }
 
-    /// Shows the reader's run of a place, or else the place's own at its frame.
-    fn show_part(&mut self, place: Place, frame: Option<Frame>) -> Done {
-        // Passages that name one scenario are one place, so the reader's run stays.
-        if place == self.session.place && self.is_changed() {
-            self.session.frame = frame;
-            return Ok(());
-        }
-
-        let mut next = match (self.kept_session(&place)?, &frame) {
-            (Some(kept), _) => kept,
-            (None, Some(frame)) => self.still_session(place, frame)?,
-            (None, None) => self.original(&place)?,
+    /// Shows the run that the reader has left at a part, or else the part's own.
+    fn show_part(&mut self, text_part: TextPart) -> Done {
+        let (own, frame) = self.place_and_frame(&text_part)?;
+        let kept = match self.places.left_at(&text_part, &own) {
+            Some((place, run)) => {
+                self.kept_session(&place.clone(), run.text_part.clone().as_ref())?
+            }
+            None => None,
         };
+        let mut next = match kept {
+            Some(kept) => kept,
+            None => self.session_of_part(&text_part)?,
+        };
+        next.made_at.get_or_insert(text_part);
         next.frame = frame;
         self.open(next, OldRun::Kept)
     }
 
-    /// "Show this": leaves what the reader was busy with, so that the picture follows again.
-    pub(crate) fn resume_following(&mut self, id: &str) -> Done {
+    /// A session with the run that the author has for a part, at its frame.
+    pub(super) fn session_of_part(&self, text_part: &TextPart) -> Result<Session, String> {
+        let mut next = match self.place_and_frame(text_part)? {
+            (place, Some(frame)) => self.still_session(place, &frame)?,
+            (place, None) => self.original(&place)?,
+        };
+        next.made_at = Some(text_part.clone());
+        Ok(next)
+    }
+
+    /// A tap on a still, or "Show this": shows that very frame, whatever the reader was busy with.
+    pub(crate) fn show_still(&mut self, id: &str) -> Done {
         self.admit(Kind::Open)?;
         self.session.expand_sheet();
-        let (place, frame) = self.place_and_frame(&TextPart::Section(id.to_owned()))?;
-        self.show_part(place, frame)
+        let mut next = self.session_of_part(&TextPart::Section(id.to_owned()))?;
+        // The opening and listings have such a button too, and are no sections.
+        if let Some(reading) = &self.env.reading {
+            next.made_at = Some(reading.text_part.clone());
+        }
+        self.open(next, OldRun::Kept)
     }
 
     /// Whether the stage shows the lesson's own run of a place other than the opening.

@@ -60,6 +60,7 @@ impl Controller {
             branches: branches.collect::<Result<_, _>>()?,
             branch: timeline.branch().id,
             order: session.order,
+            text_part: session.text_part(),
             experiment: tried.map(|(experiment, _)| experiment.id.clone()),
             summary: tried.map(|(card, attempt)| attempt.summary(card)).unwrap_or_default(),
             // Settings and Share hold no result, and would cover the run.

@@ -42,6 +42,7 @@ impl Controller {
     /// A session for a variant of the open run, with the same place, frame, view, note, and comparison.
     pub(super) fn variant(&self, run: OpenRun) -> Session {
         let mut next = self.session.followed_by(self.session.place.clone(), run);
+        next.made_at.clone_from(&self.session.made_at);
         next.frame.clone_from(&self.session.frame);
         next.teach.clone_from(&self.session.teach);
         if self.session.has_algorithm_of(&next.run) {
@@ -73,12 +74,15 @@ impl Controller {
             self.effects.push(Effect::Stop(Worker::Count));
         }
         if next.attempt.is_some() {
-            self.places.take(&next.place);
+            self.places.take(&next.place, None);
             self.effects.push(Effect::ScrollToTop);
         }
         self.session = next;
         self.session.run.show_names(&self.views);
-        self.session.note_anchor(&self.env.heading);
+        // A run that comes back has the paragraph at which the reader left it.
+        if self.session.once_open.resumes.is_none() {
+            self.session.note_anchor(self.env.reading.as_ref());
+        }
         self.replay()
     }
 

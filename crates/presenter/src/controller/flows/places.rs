@@ -2,15 +2,25 @@
 //! ways back to it.
 
 use super::opening::OldRun;
+use crate::controller::kept::KeptRun;
 use crate::controller::open_run::OpenRun;
 use crate::controller::source::OpenedBy;
-use crate::controller::{Controller, Done, Effect, Mode, Place, Session};
-use scenario::link::Source;
+use crate::controller::{Controller, Done, Effect, Mode, Place, Session, TextPart};
+use scenario::link::{self, Source};
+
+/// A run of the reader's to which one press leads.
+struct WayBack<'a> {
+    label: &'static str,
+    place: Place,
+    run: &'a KeptRun,
+    /// What becomes of the run on the stage.
+    old: OldRun,
+}
 
 impl Controller {
     /// Shows the reader's run of a place, or else the place's own.
-    pub(crate) fn visit(&mut self, place: &Place) -> Done {
-        let next = match self.kept_session(place)? {
+    pub(crate) fn visit(&mut self, place: &Place, text_part: Option<&TextPart>) -> Done {
+        let next = match self.kept_session(place, text_part)? {
             Some(kept) => kept,
             None => self.original(place)?,
         };
@@ -38,6 +48,17 @@ impl Controller {
         Place::first_of(&self.lesson)
     }
 
+    /// The reader is using the playground. A run that the text has not brought up belongs from now on
+    /// to the part that they are at.
+    pub(crate) fn note_place_of_use(&mut self) {
+        self.session.note_anchor(self.env.reading.as_ref());
+        // A challenge holds the picture, so scrolling must not bring it back.
+        if self.session.made_at.is_none() && self.mode() != Mode::Challenge {
+            self.session.made_at =
+                self.env.reading.as_ref().map(|reading| reading.text_part.clone());
+        }
+    }
+
     /// Leaves the open run at its place, if it is the reader's. The caller opens another.
     pub(super) fn keep_at_place(&mut self) -> Done {
         self.leave_copy()?;
@@ -45,7 +66,8 @@ impl Controller {
 
         // The reader can go back to a received run, which must not replace what they made of it.
         let place = self.session.place.clone();
-        let is_received = matches!(place, Place::Link(_)) && self.places.get(&place).is_none();
+        let is_received =
+            matches!(place, Place::Link(_)) && self.places.get(&place, None).is_none();
         if self.has_work() || is_received {
             self.finish_winning_move()?;
             self.keep_at(place);
@@ -67,9 +89,11 @@ impl Controller {
     /// Once the reader changes a place's original, their earlier run there becomes the previous one.
     pub(crate) fn displace_earlier_run(&mut self) {
         let place = &self.session.place;
-        if self.places.get(place).is_some()
+        let text_part = self.session.made_at.as_ref();
+        if self.places.get(place, text_part).is_some()
             && self.is_changed()
-            && let Some(earlier) = self.places.take(place).filter(|run| !run.is_unchanged)
+            && let Some(earlier) =
+                self.places.take(place, text_part).filter(|run| !run.is_unchanged)
         {
             self.places.put(place.before(), earlier);
         }
@@ -86,66 +110,103 @@ impl Controller {
         self.session.order > 0 && self.is_changed() && !self.hides_ways_back()
     }
 
-    /// Whether one press leads from that run to the place's own.
+    /// Whether one press leads from that run to the author's.
     pub fn offers_original(&self) -> bool {
-        self.has_returned() && self.session.place.has_original()
+        let has_original = self.session.text_part().is_some() || self.session.place.has_original();
+        self.has_returned() && has_original
     }
 
     pub(crate) fn show_original(&mut self) -> Done {
         if !self.offers_original() {
             return Ok(());
         }
-        // A card tells of the try that is on the stage, so it can't have another.
-        let old = if self.session.attempt.is_some() { OldRun::Previous } else { OldRun::Kept };
         self.effects.push(Effect::Focus("play".to_owned()));
+
         let place = self.session.place.clone();
-        let next = match &self.session.frame {
-            Some(frame) => self.still_session(place, frame)?,
-            None => self.original(&place)?,
+        let next = match (self.session.text_part(), &self.session.frame) {
+            // A card tells of the try that is on the stage, so it can't have another.
+            _ if self.session.attempt.is_some() => {
+                return self.open(self.original(&place)?, OldRun::Previous);
+            }
+            (Some(TextPart::Card(id)), _) => return self.visit(&Place::Card(id), None),
+            (Some(text_part), _) => self.session_of_part(&text_part)?,
+            (None, Some(frame)) => self.still_session(place, frame)?,
+            (None, None) => self.original(&place)?,
         };
-        self.open(next, old)
+        self.open(next, OldRun::Kept)
     }
 
     /// The run that the open one has replaced by a new setup, until the reader's next move.
-    fn previous_place(&self) -> Option<Place> {
+    fn previous_run(&self) -> Option<(Place, &KeptRun)> {
         let card = match &self.session.place {
             Place::OffCard(id) if !self.session.run.has_moves_to_replay() => Some(id.clone()),
             _ => None,
         };
         let mut places = [self.session.place.before()].into_iter().chain(card.map(Place::Card));
-        places.find(|place| self.places.get(place).is_some())
+        places.find_map(|place| {
+            self.places.get(&place, self.session.made_at.as_ref()).map(|run| (place, run))
+        })
     }
 
-    /// The place of the reader's latest run, unless that is on the stage.
-    fn latest_place(&self) -> Option<&Place> {
-        let (place, latest) = self.places.latest()?;
-        let is_on_stage =
-            self.has_work() && (self.session.order == 0 || self.session.order > latest.order);
-        (!is_on_stage).then_some(place)
+    /// A run that the reader has made at the same part of the text as the open one.
+    fn other_run_here(&self) -> Option<&(Place, KeptRun)> {
+        let left = self.places.left_at(&self.session.text_part()?, &self.session.place);
+        left.filter(|(_, run)| !run.is_unchanged)
+    }
+
+    /// The reader's latest run, unless that is on the stage.
+    fn latest_run(&self) -> Option<&(Place, KeptRun)> {
+        self.places.latest().filter(|(_, latest)| {
+            !self.has_work() || (1..=latest.order).contains(&self.session.order)
+        })
+    }
+
+    fn find_way_back(&self) -> Option<WayBack<'_>> {
+        if self.places.iter().next().is_none() || self.hides_ways_back() {
+            return None;
+        }
+        if let Some((place, run)) = self.previous_run() {
+            let label = "Back to the previous run";
+            return Some(WayBack { label, place, run, old: OldRun::Dropped });
+        }
+
+        let (label, (place, run)) = match (self.other_run_here(), self.latest_run()) {
+            (Some(here), _) if !self.has_work() => ("Back to my run", here),
+            (_, Some(latest)) if self.has_returned() => ("Back to my latest run", latest),
+            (_, Some(latest)) => ("Back to my run", latest),
+            (here, None) => ("Back to my earlier run", here?),
+        };
+        Some(WayBack { label, place: place.clone(), run, old: OldRun::Kept })
     }
 
     /// The label of the button that leads back to a run of the reader's, if one does.
     pub fn way_back(&self) -> Option<&'static str> {
-        if self.places.iter().next().is_none() || self.hides_ways_back() {
-            return None;
-        }
-        let latest = if self.has_returned() { "Back to my latest run" } else { "Back to my run" };
-        let previous = self.previous_place().map(|_| "Back to the previous run");
-        previous.or_else(|| self.latest_place().map(|_| latest))
+        self.find_way_back().map(|way| way.label)
     }
 
+    /// Takes that way, and brings the run's part of the text along.
     pub(crate) fn go_back(&mut self) -> Done {
-        if self.way_back().is_none() {
-            return Ok(());
-        }
-        self.effects.push(Effect::Focus("play".to_owned()));
+        let Some(WayBack { place, run, old, .. }) = self.find_way_back() else { return Ok(()) };
+        let text_part = place.text_part().or_else(|| run.text_part.clone());
+        let paragraph = link::origin(&run.link).unwrap_or_default().paragraph;
 
-        if let Some(previous) = self.previous_place()
-            && let Some(mut next) = self.kept_session(&previous)?
-        {
-            next.order = 0;
-            return self.open(next, OldRun::Dropped);
+        self.effects.push(Effect::Focus("play".to_owned()));
+        let in_view = self.env.reading.as_ref().map(|reading| &reading.text_part);
+        if let Some(elsewhere) = text_part.clone().filter(|own| in_view != Some(own)) {
+            self.effects.push(Effect::ShowPart(elsewhere, paragraph));
         }
-        self.latest_place().cloned().map_or(Ok(()), |place| self.visit(&place))
+
+        let mut next = match self.kept_session(&place, text_part.as_ref())? {
+            Some(kept) => kept,
+            None => self.original(&place)?,
+        };
+        if old == OldRun::Dropped {
+            next.order = 0;
+        }
+        // The text marks the passage whose frame the session has. An update may have removed it.
+        let framed = text_part.as_ref().and_then(|own| self.place_and_frame(own).ok());
+        next.frame = framed.and_then(|(_, frame)| frame);
+        next.made_at = text_part;
+        self.open(next, old)
     }
 }

@@ -4,7 +4,7 @@ use super::opening::OldRun;
 use crate::action::PhoneSheet;
 use crate::controller::permissions::Kind;
 use crate::controller::source::OpenedBy;
-use crate::controller::{Controller, Done, Effect, Place, Session};
+use crate::controller::{Controller, Done, Effect, Place, Session, TextPart};
 use lessons::preset::Preset;
 
 impl Controller {
@@ -46,8 +46,8 @@ impl Controller {
         self.admit(Kind::Open)?;
         self.addressed.is_preset = true;
         self.session.expand_sheet();
-        if self.places.get(&place).is_some() {
-            return self.visit(&place);
+        if let Some(kept) = self.places.of_preset(&place) {
+            return self.visit(&place, kept.text_part.clone().as_ref());
         }
         let mut next = self.original(&place)?;
         next.run.source.opened_by = OpenedBy::Page;
@@ -59,7 +59,7 @@ impl Controller {
         if self.has_text() {
             self.session.view_state.phone_sheet = PhoneSheet::Collapsed;
         }
-        self.visit(&self.first_place())
+        self.visit(&self.first_place(), Some(&TextPart::Opening))
     }
 }
 

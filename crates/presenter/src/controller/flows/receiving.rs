@@ -35,7 +35,7 @@ impl Controller {
     /// Opens a link or a file, or what the reader has made of it before.
     pub(crate) fn open_text(&mut self, text: &str, source: Source) -> Done {
         let text = text.rsplit_once("#s=").map_or(text, |(_, link)| link);
-        let mut next = match self.kept_session(&Place::Link(text.to_owned()))? {
+        let mut next = match self.kept_session(&Place::Link(text.to_owned()), None)? {
             Some(kept) => kept,
             None => self.received_session(text, source)?,
         };
@@ -75,8 +75,9 @@ impl Controller {
         let algorithm = self.session.run.scenario.algorithm;
         let related = || self.presets().into_iter().find(|preset| preset.algorithm == algorithm);
         let section = self.preset().or_else(related).map(|preset| format!("a={}", preset.id));
-        let anchor = Some(origin.anchor.clone()).filter(|anchor| !anchor.is_empty());
-        self.effects.push(Effect::ShowOrigin(anchor.into_iter().chain(section).collect()));
+        let names = [&origin.paragraph, &origin.passage, &origin.anchor];
+        let names = names.into_iter().filter(|name| !name.is_empty()).cloned();
+        self.effects.push(Effect::ShowOrigin(names.chain(section).collect()));
     }
 
     /// The lesson's scenario of this name, if it has the run's algorithm. A link may name anything.

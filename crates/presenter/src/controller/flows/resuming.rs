@@ -9,7 +9,7 @@ use crate::controller::kept::{Aside, Kept, KeptRun};
 use crate::controller::open_run::{OpenRun, lesson_scenario};
 use crate::controller::replay::{Replay, notice};
 use crate::controller::source::OpenedBy;
-use crate::controller::{Controller, Done, Effect, Place, Places, Session};
+use crate::controller::{Controller, Done, Effect, Place, Places, Session, TextPart};
 use scenario::Scenario;
 use scenario::link::{self, Source};
 use scenario::search::Search;
@@ -35,10 +35,11 @@ impl Controller {
         let Some(place) = kept.place else { return self.follow_address(fragment) };
 
         self.addressed.place = None;
-        let Some(mut open) = kept.open else { return self.visit(&place) };
+        let Some(mut open) = kept.open else { return self.visit(&place, None) };
         self.keep_at_place()?;
         // The reader may have gone on at this place since they were at this address.
-        match self.places.take(&place).filter(|later| later.link != open.link) {
+        let later = self.places.take(&place, open.text_part.as_ref());
+        match later.filter(|later| later.link != open.link) {
             Some(later) if later.experiment.is_some() => open = later,
             Some(later) if !later.is_unchanged => self.places.put(place.before(), later),
             _ => {}
@@ -66,9 +67,13 @@ impl Controller {
     }
 
     /// Takes the run that waits at a place, unless the place's own is the same.
-    pub(super) fn kept_session(&mut self, place: &Place) -> Result<Option<Session>, String> {
+    pub(super) fn kept_session(
+        &mut self,
+        place: &Place,
+        text_part: Option<&TextPart>,
+    ) -> Result<Option<Session>, String> {
         let is_link = matches!(place, Place::Link(_));
-        let kept = self.places.take(place).filter(|run| !(is_link && run.is_unchanged));
+        let kept = self.places.take(place, text_part).filter(|run| !(is_link && run.is_unchanged));
         let place = if let Place::Before(place) = place { place } else { place };
         kept.map(|run| self.resumed_session(place.clone(), run)).transpose()
     }
@@ -95,6 +100,7 @@ impl Controller {
         next.view_state.speed = speed.map_or(next.view_state.speed, |index| index as u8);
         Rc::make_mut(&mut next.teach).note.clone_from(&kept.typed_note);
         next.order = kept.order;
+        next.made_at.clone_from(&kept.text_part);
         next.once_open.compares = link::difference(&kept.link);
         next.once_open.resumes = Some(Box::new(kept));
         Ok(next)

@@ -336,7 +336,7 @@ impl Controller {
     pub(super) fn note_move(&mut self, builds_on_setup: bool) {
         self.session.order = 0;
         if builds_on_setup {
-            self.places.take(&self.session.place.before());
+            self.places.take(&self.session.place.before(), self.session.made_at.as_ref());
         }
     }
 

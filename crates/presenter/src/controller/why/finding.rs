@@ -241,7 +241,8 @@ impl Finding {
                 (!is_missed).then(|| "the target isn't missed now".to_owned())
             }
             Kind::Wait(own) => match other.why_waiting() {
-                Some(why) if why == *own => None,
+                // A wait without a reason says how long it has lasted, which is no difference.
+                Some(why) if why == *own || (why.ends_with(" s") && own.ends_with(" s")) => None,
                 Some(why) => Some(format!("the wait has another reason: {why}")),
                 None => Some("there is no such wait".to_owned()),
             },

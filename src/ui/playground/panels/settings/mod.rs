@@ -8,8 +8,8 @@ pub use network::network_control;
 
 use super::PanelsProps;
 use crate::lessons::goal;
-use crate::sim::tuning::Changed;
-use crate::sim::{Choice, Intervention, ParamKind, Protects, Scope, World, capital};
+use crate::sim::tuning::{Changed, Settings};
+use crate::sim::{Choice, Intervention, ParamKind, Params, Protects, Scope, World, capital};
 use crate::ui::widgets::controls::{Slider, pick, switch};
 use crate::ui::widgets::markup::emits;
 use crate::ui::widgets::svg::icon;
@@ -98,7 +98,7 @@ pub fn SettingsPanel(props: &PanelsProps) -> Html {
             </div>
             if *shows_help && offer.is_free { <p class="exhibit-note">{ RULE }</p> }
             if !rules.is_empty() {
-                <details open={*opens_on_rules}><summary>{ "Rules" }</summary>{ rows(&rules) }</details>
+                <details open={*opens_on_rules}><summary>{ "Rule switches" }</summary>{ rows(&rules) }</details>
             }
             <details>
                 <summary>{ "More settings" }</summary>
@@ -162,8 +162,10 @@ fn param(
             html! { <Slider key={spec.name} label={spec.label} help={spec.help} {value} {min} {max} {step} {number_format} {unit} {onset}/> }
         }
         ParamKind::Choice(options) => {
-            let options: Vec<AttrValue> =
-                options.iter().map(|words| world.names().within(words).into()).collect();
+            let options: Vec<AttrValue> = possible_options(run, index, options, value)
+                .iter()
+                .map(|words| world.names().within(words).into())
+                .collect();
             let onset = onset.reform(|chosen| i64::try_from(chosen).unwrap_or(0));
             pick(spec.label, spec.help, &options, usize::try_from(value).unwrap_or(0), onset)
         }
@@ -176,6 +178,25 @@ fn param(
         ),
     };
     lockable(run.locks(&Intervention::Do(Choice::Param { index, value: 0 })), control)
+}
+
+/// A param's options, without the last ones if they need more nodes than the algorithm allows. A link
+/// may have `chosen` one of those, which then stays.
+pub(super) fn possible_options<'a>(
+    run: &Run,
+    index: u16,
+    options: &'a [&'a str],
+    chosen: i64,
+) -> &'a [&'a str] {
+    let Ok(entry) = run.scenario.entry() else { return options };
+    let (_, _, most) = entry.nodes;
+    let fits = |option: i64, nodes: u16| {
+        let mut settings = Settings::new(nodes, Params::defaults(entry.algorithm.params()));
+        settings.params.set(index, option);
+        (entry.algorithm.tuning().fit)(&mut settings, Changed::Param(index)).is_ok()
+    };
+    let needs_more = |option: i64| option > chosen && !fits(option, most) && fits(option, 2 * most);
+    &options[..(0..).zip(options).take_while(|(option, _)| !needs_more(*option)).count()]
 }
 
 /// What a rule protects: an invariant by its name, or what can happen without the rule.
