@@ -86,7 +86,11 @@ pub fn conflict<'h, 'a>(
     })
 }
 
-/// "node 0 answered … with 1, and node 1 answered … with 1".
+/// "node 0 answered … with 1, and node 1 answered … with 1", or "node 0 answered … with 1 twice".
 pub fn both_told([first, second]: [&Exchange<'_>; 2]) -> String {
-    format!("{}, and {}", first.told(), second.told())
+    let told = first.told();
+    if (first.node, first.call, &first.answer) == (second.node, second.call, &second.answer) {
+        return format!("{told} twice");
+    }
+    format!("{told}, and {}", second.told())
 }
