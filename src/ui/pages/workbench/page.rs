@@ -70,10 +70,16 @@ struct Wired {
     _listeners: Vec<EventListener>,
 }
 
+/// A larger file would only freeze the editor.
+const FILE_BYTES_MAX: usize = 1_000_000;
+
 /// Opens a file as the draft, or as the task or the link that it holds.
 pub fn open_file(file: File, tell: Callback<Input>) {
     wasm_bindgen_futures::spawn_local(async move {
         tell.emit(match files::read(&file).await {
+            Ok(text) if text.len() > FILE_BYTES_MAX => {
+                Input::Notice(Some("This file is too large to be a script or a task.".to_owned()))
+            }
             Ok(text) => Input::Open(text),
             Err(why) => Input::Notice(Some(why.to_owned())),
         });
