@@ -101,16 +101,12 @@ fn report(arguments: &Grade, source: &str, verdict: &Verdict) -> (Status, Vec<St
             let (line, column) = failure.place.unzip();
             let data = json!({
                 "verdict": "failed", "promise": failure.promise, "says": failure.says,
-                "line": line, "column": column, "link": address, "hint": failure.hint(),
+                "line": line, "column": column, "link": address,
             });
             let lines = [format!("failed. {}", failure.headline()), failure.says.clone()];
             (
                 Status::Violated,
-                lines
-                    .into_iter()
-                    .chain(failure.hint())
-                    .chain(arguments.link.then_some(address))
-                    .collect(),
+                lines.into_iter().chain(arguments.link.then_some(address)).collect(),
                 data,
             )
         }
@@ -146,7 +142,7 @@ fn grade(file: &File, twins: Option<&String>, arguments: &Grade, output: &Output
     let is_misplaced = matches!(graded, Err(Ungraded::Misplaced(_)));
     let (status, mut lines, mut data) = match graded {
         Ok((verdict, source)) => {
-            let (status, mut lines, mut data) = report(arguments, &source, &verdict);
+            let (status, lines, data) = report(arguments, &source, &verdict);
             row.points.push(
                 [Status::Satisfied, Status::Violated]
                     .contains(&status)
@@ -155,11 +151,6 @@ fn grade(file: &File, twins: Option<&String>, arguments: &Grade, output: &Output
             row.notes.extend(
                 lines.iter().take(if status == Status::Satisfied { 1 } else { 2 }).cloned(),
             );
-
-            let copies = verdict.copies();
-            row.notes.extend_from_slice(copies);
-            lines.extend(copies.iter().map(|says| format!("Note: {says}")));
-            data["copies"] = copies.into();
             (status, lines, data)
         }
         Err(Ungraded::Unreadable(all)) => {

@@ -222,13 +222,23 @@ fn an_export_plays_its_workload_as_real_processes() {
         assert!(is_right, "{task}: {says}");
     }
     let store = folder.path().join("store.py");
-    fs::write(&store, Task::from_file(workbench::FILES[1].1).unwrap().solution).unwrap();
+    fs::write(&store, Task::shipped("kv-store").unwrap().solution).unwrap();
     let (is_right, says) = passes("kv-store", store.to_str().unwrap());
     assert!(is_right, "{says}");
     let (is_right, says) = passes("counter", "../../tests/scripts/counter-sends-classes.py");
     assert!(is_right, "{says}");
     let (is_right, says) = passes("counter", "../../tests/scripts/counter-with-objects.py");
     assert!(is_right, "{says}");
+    for (name, is_right) in [
+        ("right-counter-reached-by-two-names", true),
+        ("right-newest-key-is-last", true),
+        ("wrong-first-key-taken-for-lowest", false),
+        ("wrong-grid-of-one-row", false),
+    ] {
+        let (has_passed, says) =
+            passes("unique-ids", &format!("../../tests/scripts/ids-{name}.py"));
+        assert!(has_passed == is_right && says.contains("more than once") != is_right, "{says}");
+    }
     let (is_right, says) = passes("unique-ids", "../../tests/scripts/ids-with-hash.py");
     assert!(is_right, "{says}");
     assert!(!passes("unique-ids", "starter.py").0);
@@ -294,22 +304,4 @@ fn a_task_is_given_as_its_file_or_its_link_and_its_mistakes_are_its_own() {
         let (status, says, errors) = faultline(folder.path(), &["grade", task, script]);
         assert!(status == wanted && (says.clone() + &errors).contains(words), "{says}{errors}");
     }
-}
-
-#[test]
-fn a_value_in_two_places_gets_a_note_in_the_text_the_json_and_the_table() {
-    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("copies");
-    fs::create_dir_all(&folder).unwrap();
-    let source = format!("{}\ndef on_start(node):\n    node.a = node.b = []\n", ids().solution);
-    fs::write(folder.join("shares.py"), source).unwrap();
-    let note = "`on_start` left one list in both `node.a` and `node.b`.";
-
-    let (status, says, _) =
-        faultline(&folder, &["grade", "unique-ids", "shares.py", "--csv", "a.csv"]);
-    assert!(status == 0 && says.contains(&format!("  Note: {note}")), "{says}");
-    assert!(fs::read_to_string(folder.join("a.csv")).unwrap().contains(note));
-
-    let (_, says, _) = faultline(&folder, &["grade", "unique-ids", "shares.py", "--json"]);
-    let data: Value = serde_json::from_str(&says).unwrap();
-    assert!(data["copies"][0].as_str().unwrap().starts_with(note), "{says}");
 }

@@ -1,6 +1,6 @@
 //! Values of a program's classes, and of the types that came after lists, sets, and dicts.
 
-use crate::Value;
+use crate::{Entries, Value};
 use std::cmp::Ordering;
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
@@ -117,7 +117,7 @@ impl Member {
 #[derive(PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct Defaulting {
     pub(crate) missing: Missing,
-    pub(crate) entries: Arc<[(Value, Value)]>,
+    pub(crate) entries: Entries,
 }
 
 /// What a dict does about a missing key.

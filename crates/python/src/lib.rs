@@ -1,8 +1,8 @@
 //! A strict subset of Python: a program does what CPython does, or it stops with a [`Mistake`].
 //!
-//! There are two exceptions, so that equal states behave alike: sets and dicts iterate in sorted
-//! order, and a [`Node`]'s state is copied between calls. Every resource has a [limit](limits), so
-//! code from strangers is safe to run. `docs/workbench.md` describes the language.
+//! Where Python promises no order, as for sets, the order is sorted, so that equal states behave
+//! alike. Every resource has a [limit](limits), so code from strangers is safe to run.
+//! `docs/workbench.md` describes the language.
 //!
 //! ```
 //! use python::{Call, NoHost, Node, Program, Value};
@@ -15,28 +15,29 @@
 //! # Ok::<(), python::Mistake>(())
 //! ```
 
+mod aliases;
 mod classes;
+mod entries;
 mod float;
 pub mod limits;
 mod machine;
 mod mistake;
 mod node;
 mod program;
-mod reordering;
 mod resolve;
 mod sort;
 mod syntax;
 mod value;
 
 pub use classes::{Defaulting, Member, Object, Row, Symbol};
+pub use entries::Entries;
 pub use float::Float;
 pub use machine::{builtin_names, callable_names};
 pub use mistake::{At, Mistake, did_you_mean};
 pub use node::{Node, Store};
-pub use program::{Call, Host, HostCall, Named, NoHost, Program, Ran, Sharing, Signature};
-pub use reordering::{DictOrder, Reordering};
+pub use program::{Call, Host, HostCall, Named, NoHost, Program, Ran, Signature};
 pub use value::Value;
 
-/// The version of the language. What loads in one version loads and does the same in all later
-/// ones, and never for more fuel.
-pub const VERSION: u8 = 3;
+/// The version of the language. What loads in one version loads in all later ones, and does
+/// something else only where it did not do what CPython does.
+pub const VERSION: u8 = 4;

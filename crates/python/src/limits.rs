@@ -32,7 +32,5 @@ pub const TEXT_BYTES_MAX: usize = 10_000;
 pub const STATE_CELLS_MAX: usize = 10_000;
 /// Lines of `print` that are kept of one call.
 pub const PRINTS_MAX: usize = 20;
-/// [Sharings](crate::Sharing) that are told of one call.
-pub const SHARINGS_MAX: usize = 3;
 /// Mistakes that are told of a program that does not load.
 pub const MISTAKES_MAX: usize = 20;

@@ -1,8 +1,10 @@
 //! The state that a program sees as `node`.
 
 use crate::Value;
+use crate::aliases::{Aliases, Root};
 
-/// A node's state between calls.
+/// A node's state between calls. Two are equal only if their values, the order of their dicts, and
+/// what they share are.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Node {
     /// `node.id`.
@@ -13,12 +15,27 @@ pub struct Node {
     pub memory: Store,
     /// `node.disk.…`.
     pub disk: Store,
+    pub(crate) aliases: Aliases,
 }
 
 impl Node {
     /// Node `id` of `count`, with nothing stored.
     pub fn new(id: u16, count: u16) -> Self {
-        Node { id, count, memory: Store::default(), disk: Store::default() }
+        Node {
+            id,
+            count,
+            memory: Store::default(),
+            disk: Store::default(),
+            aliases: Aliases::default(),
+        }
+    }
+
+    /// Erases all but its disk.
+    pub fn crash(&mut self) {
+        let aliases = self.aliases.all().iter();
+        let on_disk = aliases.filter(|alias| matches!(alias.place.root, Root::Disk(_)));
+        self.aliases = Aliases::new(on_disk.cloned().collect());
+        self.memory = Store::default();
     }
 
     /// The [size](Value::cells) of all that it stores.

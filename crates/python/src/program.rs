@@ -1,10 +1,11 @@
 //! A loaded program, and how its functions are called.
 
+use crate::aliases::Alias;
 use crate::classes::{Class, Missing};
 use crate::machine::Machine;
 use crate::mistake::Mistakes;
 use crate::syntax::{self, Expr, Function};
-use crate::{At, Mistake, Node, Reordering, Value, did_you_mean, resolve};
+use crate::{At, Mistake, Node, Value, did_you_mean, resolve};
 use std::sync::Arc;
 
 /// An argument that is passed by name.
@@ -97,25 +98,10 @@ pub struct Ran {
     pub lines: Vec<u32>,
     /// In a traced call, what it printed.
     pub printed: Vec<String>,
-    /// Where it first went through a dict whose order may show. CPython's order may be another.
-    pub dict_order: Option<At>,
     /// Whether it stopped for the amount of its work or of its state, which may be right on a smaller input.
     pub is_too_large: bool,
     /// Whether it stopped at an `assert`.
     pub is_assertion: bool,
-    /// The changeable values that it left in two places.
-    pub sharings: Vec<Sharing>,
-}
-
-/// A changeable value that a call left in two places. In CPython it would stay one value, but here
-/// each place keeps a copy.
-#[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
-pub struct Sharing {
-    /// The attributes or constants within which the places are, such as `node.disk.log`.
-    pub names: [String; 2],
-    /// Sentences that name both places, and say what to write instead.
-    pub says: String,
 }
 
 /// A class of the program.
@@ -147,6 +133,8 @@ pub(crate) type Factory = (Expr, usize);
 pub struct Program {
     pub(crate) functions: Vec<Function>,
     pub(crate) constants: Vec<(String, At, Value)>,
+    /// What the constants share, sorted by place.
+    pub(crate) aliases: Vec<Alias>,
     pub(crate) classes: Vec<Definition>,
     pub(crate) factories: Vec<Factory>,
     pub(crate) attributes: Vec<String>,
@@ -215,20 +203,8 @@ impl Program {
     /// Runs a function, with the node as its first argument if there is one. A call that fails leaves
     /// the node as it was.
     pub fn call(&self, call: Call<'_>, node: Option<&mut Node>, host: &mut dyn Host) -> Ran {
-        self.call_reordered(call, node, host, Reordering::default())
-    }
-
-    /// The same, with dicts in another order.
-    pub fn call_reordered(
-        &self,
-        call: Call<'_>,
-        node: Option<&mut Node>,
-        host: &mut dyn Host,
-        reordering: Reordering,
-    ) -> Ran {
         let (result, ran) = {
             let mut machine = Machine::new(self, node.as_deref(), host, call.is_traced);
-            machine.reordering = reordering;
             (machine.run(call), machine.finish())
         };
         let outcome = result.map_err(|why| *why).map(|(truth, after)| {

@@ -2,7 +2,7 @@
 
 use crate::classes::{Kind, MAKERS, Missing, RowKind};
 use crate::sort::sorted;
-use crate::{Defaulting, Float, Member, Object, Row, Symbol};
+use crate::{Defaulting, Entries, Float, Member, Object, Row, Symbol};
 use std::cmp::Ordering;
 use std::fmt::{self, Write as _};
 use std::sync::Arc;
@@ -11,7 +11,7 @@ use std::sync::Arc;
 pub(crate) const BYTES_PER_CELL: usize = 8;
 
 /// An immutable value. It prints as Python's `repr` does; with `{:#}`, enums and dicts with defaults
-/// are shorter. Unlike in Python, `True` is not equal to 1.
+/// are shorter. Unlike in Python, `True` is not equal to 1, and dicts in different orders are not equal.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
 #[non_exhaustive]
 pub enum Value {
@@ -30,8 +30,8 @@ pub enum Value {
     List(Arc<[Value]>),
     /// A set, sorted.
     Set(Arc<[Value]>),
-    /// A dict, sorted by key.
-    Dict(Arc<[(Value, Value)]>),
+    /// A dict.
+    Dict(Entries),
     /// A client's request. A program can keep, send, and compare it, but never sees the number. It
     /// prints as `B2`: a letter for the fifth byte, which is the client, and a count from the lower four.
     Request(u64),
@@ -58,7 +58,7 @@ impl Value {
         Value::Text(text.into())
     }
 
-    /// A dict with strings as keys.
+    /// A dict with strings as keys, in sorted order.
     pub fn record<'a>(entries: impl IntoIterator<Item = (&'a str, Value)>) -> Self {
         let entries = sorted(&Vec::from_iter(entries), &|(a, _), (b, _)| a.cmp(b));
         Value::Dict(entries.into_iter().map(|(key, value)| (Value::text(key), value)).collect())
@@ -82,7 +82,7 @@ impl Value {
         }
     }
 
-    /// The keys and values of a plain dict.
+    /// The keys and values of a plain dict, sorted by key.
     pub fn entries(&self) -> Option<&[(Value, Value)]> {
         if let Value::Dict(entries) = self { Some(entries) } else { None }
     }
@@ -119,7 +119,34 @@ impl Value {
                 let plain = |(key, value): &(Value, Value)| {
                     (key.without_tuple_names(), value.without_tuple_names())
                 };
-                Value::Dict(entries.iter().map(plain).collect())
+                let order = entries.order().clone();
+                Value::Dict(Entries::new(entries.iter().map(plain).collect(), order))
+            }
+            _ => self.clone(),
+        }
+    }
+
+    /// The same value with each dict in sorted order. Python finds the two equal.
+    pub fn with_sorted_dicts(&self) -> Value {
+        if !self.holds(&|part| matches!(part, Value::Dict(_) | Value::Defaulting(_))) {
+            return self.clone();
+        }
+        let all = |items: &[Value]| items.iter().map(Value::with_sorted_dicts).collect();
+        let entries = |entries: &Entries| {
+            entries.iter().map(|(key, value)| (key.clone(), value.with_sorted_dicts())).collect()
+        };
+        match self {
+            Value::Tuple(items) => Value::Tuple(all(items)),
+            Value::List(items) => Value::List(all(items)),
+            Value::Row(row) => Value::Row(Arc::new(Row { kind: row.kind, items: all(&row.items) })),
+            Value::Object(object) => {
+                let class = object.class.clone();
+                Value::Object(Arc::new(Object { class, fields: all(&object.fields) }))
+            }
+            Value::Dict(own) => Value::Dict(entries(own)),
+            Value::Defaulting(dict) => {
+                let entries = entries(&dict.entries);
+                Value::Defaulting(Arc::new(Defaulting { missing: dict.missing, entries }))
             }
             _ => self.clone(),
         }
@@ -274,7 +301,7 @@ impl fmt::Display for Value {
                 let letter = char::from(b'A' + (*number >> 32) as u8 % 26);
                 write!(f, "{letter}{}", *number as u32 % REQUEST_NAMES + 1)
             }
-            Value::Dict(entries) => dict(entries, f),
+            Value::Dict(entries) => dict(&Vec::from_iter(entries.in_order()), f),
             Value::Defaulting(own) => defaulting(own, f),
             Value::Member(member) => match f.alternate() {
                 true => write!(f, "{}.{}", member.class.name, member.name),
@@ -298,7 +325,7 @@ impl fmt::Display for Value {
     }
 }
 
-fn dict(entries: &[(Value, Value)], f: &mut fmt::Formatter<'_>) -> fmt::Result {
+fn dict(entries: &[&(Value, Value)], f: &mut fmt::Formatter<'_>) -> fmt::Result {
     f.write_char('{')?;
     for (index, (key, value)) in entries.iter().enumerate() {
         f.write_str(if index == 0 { "" } else { ", " })?;
@@ -310,7 +337,7 @@ fn dict(entries: &[(Value, Value)], f: &mut fmt::Formatter<'_>) -> fmt::Result {
 }
 
 fn defaulting(own: &Defaulting, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-    let mut entries = own.entries.to_vec();
+    let mut entries = Vec::from_iter(own.entries.in_order());
     match own.missing {
         _ if f.alternate() => return dict(&entries, f),
         Missing::IsZero if entries.is_empty() => return f.write_str("Counter()"),

@@ -1,11 +1,11 @@
 """Writes programs, and what CPython makes of them, for tests/cpython to compare with.
 
     python3 crates/python/tests/generate.py > crates/python/tests/cpython/golden.txt
-    python3 crates/python/tests/generate.py --count 30000 --seed 2 > /tmp/many.txt
+    python3 crates/python/tests/generate.py --count 30000 --handlers 10000 --seed 2 > /tmp/many.txt
     FAULTLINE_PROGRAMS=/tmp/many.txt cargo test -p python --test cpython -- --nocapture
 
-A program runs in plain CPython, unless it depends on the order of a set or dict: then it runs with
-the classes of the Maelstrom export. tests/cpython/golden.rs describes the format.
+A program runs in plain CPython, unless it depends on the order of a set: then it runs with the
+sorted sets of the Maelstrom export. tests/cpython/golden.rs describes the format.
 """
 
 import __future__
@@ -24,6 +24,7 @@ from typing import Any, Collection, Dict, Iterator, List, Optional, Tuple
 HERE = Path(__file__).resolve().parent
 sys.dont_write_bytecode = True
 sys.path.insert(0, str(HERE.parents[1] / "workbench" / "maelstrom"))
+import handlers  # noqa: E402
 import semantics  # noqa: E402
 
 PRINTS_MAX = 20
@@ -397,12 +398,15 @@ def run(source: str, is_sorted: bool, host: Dict[str, Any]) -> Tuple[str, str]:
             flags = __future__.annotations.compiler_flag
             names = semantics.module_with(names)
             exec(compile(source, "<script>", "exec", flags), names)
-        node, requests = semantics.new_node(1, 3), [semantics.Request(0, n) for n in (1, 2)]
-        for name, arguments in (("main", []), ("again", requests)):
+        node = semantics.Node(1, 3, semantics.Disk())
+        requests = [semantics.Request(0, n) for n in (1, 2)]
+        later = [name for name in names if name.startswith("then_")]
+        for name in ["main", "again", *later]:
+            if name.startswith("then_restart"):
+                node = semantics.Node(1, 3, node.disk)
             if name in names:
                 calls.append([])
-                names[name](node, *arguments)
-                semantics.settle(node)
+                names[name](node, *(requests if name == "again" else []))
     except (MemoryError, RecursionError):
         raise TooLarge from None
     except SyntaxError:
@@ -420,7 +424,7 @@ def run(source: str, is_sorted: bool, host: Dict[str, Any]) -> Tuple[str, str]:
 def case(origin: str, source: str) -> Optional[str]:
     """A program and its result as a record of the file, unless it is unfit for that."""
     host = {} if origin == "snippet" else {"range": small_range}
-    in_order, is_sorted = semantics.in_order, "def again" in source
+    in_order, is_sorted = semantics.in_order, False
 
     def noting(table: Collection[Any], keys: Iterator[Any]) -> Iterator[Any]:
         nonlocal is_sorted
@@ -436,7 +440,7 @@ def case(origin: str, source: str) -> Optional[str]:
             # Python's own types print differently, but they are no values in the subset.
             is_changed = (ending, output) != (ending_if_sorted, output_if_sorted)
             if is_changed and not re.search(r"<class|deque", source + output):
-                print(f"The sorted classes change this program:\n{source}", file=sys.stderr)
+                print(f"The sorted sets change this program:\n{source}", file=sys.stderr)
     except TooLarge:
         return None
     finally:
@@ -450,6 +454,7 @@ def case(origin: str, source: str) -> Optional[str]:
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__.split("\n")[0])
     parser.add_argument("--count", type=int, default=3600, help="programs beside the snippets")
+    parser.add_argument("--handlers", type=int, default=300, help="further ones with many handlers")
     parser.add_argument("--seed", type=int, default=1)
     options = parser.parse_args()
     warnings.simplefilter("ignore")
@@ -464,6 +469,10 @@ def main() -> None:
         draw = writer.random.random()
         source = writer.random.choice(sources) if draw < 0.1 else writer.program()
         record = case("mutant", writer.mutant(source)) if draw < 0.3 else case("generated", source)
+        records += [record] if record else []
+    wanted = len(records) + options.handlers
+    while len(records) < wanted:
+        record = case("handlers", handlers.program(writer.random))
         records += [record] if record else []
     sys.stdout.buffer.write("".join(records).encode())
 

@@ -6,7 +6,7 @@
 mod support;
 
 use python::limits::MISTAKES_MAX;
-use python::{At, Call, Mistake, NoHost, Program};
+use python::{At, Mistake, Program};
 use support::{in_main, run};
 
 /// The body of `main`, which begins at line 2, column 5; the line, the column, and the sentence.
@@ -96,7 +96,7 @@ const WHOLE: &[(&str, u32, u32, &str)] = &[
     ("function main(node):\n    pass", 1, 1, "No statement begins with `function` in this way. Did you mean `def`?"),
     ("def main(node)\n    pass", 1, 15, "Expected `:`, but found the end of the line."),
     ("import random", 1, 8, "There is no module `random` here. `choose(n)` is a random number from 0 to n - 1. For a random timeout, use `set_timer(name, least_ms, most_ms)`."),
-    ("from collections import OrderedDict", 1, 25, "`collections` has no `OrderedDict` here. Use a dict, and a `deque` of its keys for their order."),
+    ("from collections import OrderedDict", 1, 25, "`collections` has no `OrderedDict` here. Use a dict, which keeps the order of insertion. `next(iter(d))` is its oldest key, and `d[key] = d.pop(key)` moves a key to the end."),
     ("class Role(Enum):\n    A = 1", 1, 12, "There is nothing called `Enum` here. Write `from enum import Enum` first."),
     ("from enum import Enum\nclass Role(Enum):\n    LEADER = 1\nA = Role.LAEDER", 4, 10, "This enum has no member `LAEDER`. Did you mean `LEADER`?"),
     ("def helper():\n    return node.id", 2, 12, "There is nothing called `node` here. A function that needs the node takes it as a parameter."),
@@ -150,20 +150,6 @@ def main(node):
         "def f(node):\n    x = !1\n    try:\n        x = 'a\n    except:\n        x = 1";
     assert_eq!(lines_with_mistakes(cut_short), [2, 4]);
     assert_eq!(lines_with_mistakes(&in_main(&"nope\n".repeat(100))).len(), MISTAKES_MAX);
-}
-
-#[test]
-fn a_call_tells_where_the_order_of_a_dict_may_have_shown() {
-    for (statement, shows) in [
-        ("for key in d: pass", true),
-        ("x = list(d.values())", true),
-        ("x = list({1: 1})", false),
-        ("x = sorted(d), sum(d.values()), {**d}, d | d, 1 in d.values()", false),
-    ] {
-        let source = format!("def f():\n    d = {{2: 0, 1: 0}}\n    {statement}");
-        let ran = Program::load(&source, &[]).unwrap().call(Call::of(0), None, &mut NoHost);
-        assert_eq!(ran.dict_order.map(|at| at.line), shows.then_some(3), "{statement}");
-    }
 }
 
 #[test]

@@ -4,6 +4,7 @@
 #![cfg(not(target_arch = "wasm32"))]
 
 use python::{Call, NoHost, Node, Program, Value};
+use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
 use std::sync::Arc;
 
 /// `node.x` after a call that sets it to `first`, and after one that runs the statement.
@@ -36,6 +37,7 @@ fn the_smallest_change_is_stored() {
         ("{1: 2}", "node.x = {True: 2}", "{True: 2}"),
         ("{1: 2}", "node.x[3] = 4", "{1: 2, 3: 4}"),
         ("{1: [2]}", "node.x[1][0] = 3", "{1: [3]}"),
+        ("{1: 2, 3: 4}", "node.x[1] = node.x.pop(1)", "{3: 4, 1: 2}"),
         ("{1: 2}", "node.x = Counter(node.x)", "Counter({1: 2})"),
     ] {
         assert_eq!(stored(first, statement)[1].to_string(), expected, "{statement}");
@@ -66,119 +68,67 @@ fn a_call_inherits_nothing_from_the_one_before() {
     }
 }
 
-const CLASSES: &str = "\
-from collections import Counter, defaultdict, deque, namedtuple
-from dataclasses import dataclass
-from enum import Enum
-import copy
-Pair = namedtuple('Pair', 'left right')
-PEERS = [1, 2]
-SIZES = (1, 2)
-class Box:
-    def __init__(self, item=0): self.item = item
-@dataclass
-class Open:
-    item: object
-@dataclass(frozen=True)
-class Shut:
-    item: object
-class Color(Enum):
-    RED = 1
-";
-
-/// What the last of these bodies is told of its sharings. Each is a call of its own.
-fn sharings(bodies: &[&str]) -> Vec<String> {
+/// The node after each statement has run as a call of its own. `crash` stands for a crash.
+fn after(statements: &[&str]) -> Node {
     let function = |(index, body)| format!("def call{index}(node):\n    {body}\n");
-    let source = CLASSES.to_owned() + &bodies.iter().enumerate().map(function).collect::<String>();
+    let bodies = statements.iter().map(|body| body.replace("crash", "pass"));
+    // The first function gives the attributes the same indices in every program.
+    let source = "LIST = [1]\ndef names(node):\n    node.a = node.b = node.c = 0\n".to_owned()
+        + &bodies.enumerate().map(function).collect::<String>();
     let program = Program::load(&source, &[]).unwrap();
+
     let mut node = Node::new(0, 3);
-
-    let mut says = Vec::new();
-    for index in 0..bodies.len() {
-        let ran = program.call(Call::of(index), Some(&mut node), &mut NoHost);
-        ran.outcome.unwrap();
-        says = ran.sharings.into_iter().map(|sharing| sharing.says).collect();
+    for (index, statement) in statements.iter().enumerate() {
+        program.call(Call::of(index + 1), Some(&mut node), &mut NoHost).outcome.unwrap();
+        if *statement == "crash" {
+            node.crash();
+        }
     }
-    says
-}
-
-#[track_caller]
-fn assert_tells(bodies: &[&str], words: &str) {
-    let says = sharings(bodies);
-    assert!(says.len() == 1 && says[0].contains(words), "{bodies:?}: {says:?}");
+    node
 }
 
 #[test]
-fn every_kind_of_changeable_value_in_two_places_is_told() {
-    for (value, noun) in [
-        ("[]", "list"),
-        ("set()", "set"),
-        ("{1: []}", "dict"),
-        ("Counter()", "dict"),
-        ("defaultdict(list)", "dict"),
-        ("deque()", "deque"),
-        ("bytearray()", "bytearray"),
-        ("Box([])", "`Box`"),
-        ("Open(1)", "`Open`"),
+fn nodes_differ_if_a_script_can_tell_them_apart() {
+    let hasher = BuildHasherDefault::<DefaultHasher>::default();
+    for [one, other] in [
+        ["node.a = node.b = []", "node.a, node.b = [], []"],
+        ["node.a = node.disk.a = {}", "node.a, node.disk.a = {}, {}"],
+        ["node.a = [set()] * 2", "node.a = [set(), set()]"],
+        ["node.a = node.b = []; node.c = []", "node.a = node.c = []; node.b = []"],
+        ["node.a = LIST", "node.a = [1]"],
+        ["node.a = [{1: 0, 2: 0}]", "node.a = [{2: 0, 1: 0}]"],
     ] {
-        let words = format!("`call0` left one {noun} in both `node.a` and `node.b`.");
-        assert_tells(&[&format!("node.a = node.b = {value}")], &words);
+        let nodes = [after(&[one]), after(&[other])];
+        assert_ne!(nodes[0], nodes[1], "{one}");
+        assert_ne!(hasher.hash_one(&nodes[0]), hasher.hash_one(&nodes[1]), "{one}");
     }
 }
 
 #[test]
-fn every_kind_of_place_is_named() {
-    for (body, places) in [
-        ("node.a = node.disk.b = []", "`node.disk.b` and `node.a`"),
-        ("node.disk.a = node.disk.b = []", "`node.disk.a` and `node.disk.b`"),
-        ("node.a = []; node.b = {'k': node.a}", "`node.b['k']` and `node.a`"),
-        ("node.a = []; node.b = deque([0, node.a])", "`node.b[1]` and `node.a`"),
-        ("node.a = []; node.b = Box(Open(node.a))", "`node.a` and `node.b.item.item`"),
-        ("node.a = node.b = (0, [])", "`node.a[1]` and `node.b[1]`"),
-        ("node.a = node.b = Pair(0, [])", "`node.a.right` and `node.b.right`"),
-        ("node.a = node.b = Shut([])", "`node.a.item` and `node.b.item`"),
-        ("node.a = [[]]; node.b = node.a.copy()", "`node.a[0]` and `node.b[0]`"),
-        ("node.a = PEERS", "`PEERS` and `node.a`"),
-    ] {
-        assert_tells(&[body], places);
-    }
-    // The stored values stay as they were, so only the sharing is new.
-    assert_tells(&["node.a, node.b = [], []", "node.b = node.a"], "`node.a` and `node.b`");
-    assert_eq!(sharings(&["node.a = node.b = []; node.c = node.d = {}"]).len(), 2);
-}
-
-#[test]
-fn a_sharing_comes_with_what_to_write_instead() {
-    for (body, advice) in [
-        ("node.a = [Box()] * 100", "`[Box(…) for _ in range(n)]`"),
-        ("node.a = dict.fromkeys('xy', [])", "`{key: list(…) for key in keys}`"),
-        ("node.a = Box(); node.b = {7: node.a}", "its key in `node.a`, and write `node.b[node.a]`"),
-        ("node.disk.a = {}; node.b = Box(node.disk.a)", "write `node.disk.a` instead, or pass"),
-        ("node.a = node.b = Box()", "in the other, and `==` finds them unequal. To share"),
-        ("node.a = node.b = Open(1)", "in the other. To share it, drop `node.b`"),
-        ("node.a = PEERS", "store `copy.deepcopy(PEERS)`"),
-    ] {
-        assert_tells(&[body], advice);
+fn nodes_are_equal_however_they_came_about() {
+    let pairs: [(&[&str], &str); 7] = [
+        (&["node.c = []", "node.b = node.c", "node.a = node.b"], "node.a = node.b = node.c = []"),
+        (&["node.a = node.b = []", "node.a = []"], "node.a, node.b = [], []"),
+        (&["node.a = node.b = []", "node.b = []"], "node.a, node.b = [], []"),
+        (&["node.a = node.b = (1, 2)"], "node.a, node.b = (1, 2), tuple([1, 2])"),
+        (&["node.a = {2: 0, 1: 0}", "node.a[2] = node.a.pop(2)"], "node.a = {1: 0, 2: 0}"),
+        (&["node.a = {2, 1}"], "node.a = {1, 2}"),
+        (&["node.a = node.disk.b = node.disk.c = []", "crash"], "node.disk.c = node.disk.b = []"),
+    ];
+    for (statements, statement) in pairs {
+        assert_eq!(after(statements), after(&[statement]), "{statements:?}");
     }
 }
 
 #[test]
-fn nothing_is_told_where_copies_make_no_difference() {
-    let fixed =
-        "1 | 'a' | b'a' | (1, (2,)) | SIZES | Pair(1, 2) | Shut(1) | Color.RED | node.disk | Box";
-    for value in fixed.split(" | ") {
-        assert_eq!(sharings(&[&format!("node.a = node.b = {value}")]), [""; 0], "{value}");
-    }
-    for body in [
-        "node.b = node.a; node.a = []",
-        "node.a, node.b = [], node.a",
-        "node.b = node.a.pop()",
-        "node.b = copy.deepcopy(node.a)",
-        "node.b = list(PEERS), copy.deepcopy(PEERS), PEERS[0]",
-        "node.b = [Box() for _ in range(3)]",
-        "twice = [node.a, node.a]",
-        "node.a += [1]; node.a *= 1",
-    ] {
-        assert_eq!(sharings(&["node.a = [[]]", body]), [""; 0], "{body}");
-    }
+fn a_call_that_fails_leaves_the_sharing_as_it_was() {
+    let source = "def share(node):\n    node.a = node.b = []\n\
+        def fail(node):\n    node.a = []\n    assert False\n";
+    let program = Program::load(source, &[]).unwrap();
+    let mut node = Node::new(0, 3);
+    program.call(Call::of(0), Some(&mut node), &mut NoHost).outcome.unwrap();
+
+    let before = node.clone();
+    assert!(program.call(Call::of(1), Some(&mut node), &mut NoHost).outcome.is_err());
+    assert_eq!(node, before);
 }

@@ -16,20 +16,15 @@ from typing import TYPE_CHECKING, Any, Dict, List, Optional, Tuple
 if TYPE_CHECKING:
     from semantics import (
         SCRIPT_FILE,
+        Disk,
+        Node,
         Request,
-        SortedCounter,
-        SortedDefaults,
-        SortedDict,
         SortedSet,
-        Store,
         attributes_of,
         is_object,
         load_script,
-        new_node,
         object_with,
-        settle,
         stable_hash,
-        unaliased,
     )
 
     TASK: str = ""
@@ -74,9 +69,9 @@ def pack(value: Any) -> Any:
         return {type(value).__name__: list(value)}
     if isinstance(value, dict):
         pairs = [[pack(key), pack(item)] for key, item in value.items()]
-        if isinstance(value, SortedDefaults):
+        if isinstance(value, collections.defaultdict):
             return {"defaults": [getattr(value.default_factory, "__name__"), pairs]}
-        return {"counter" if isinstance(value, SortedCounter) else "dict": pairs}
+        return {"counter" if isinstance(value, collections.Counter) else "dict": pairs}
     if isinstance(value, list):
         return [pack(item) for item in value]
     if isinstance(value, (tuple, set)):
@@ -103,12 +98,11 @@ def unpack(packed: Any, script: Dict[str, Any]) -> Any:
     if tag == "deque":
         return collections.deque(*items)
     if tag == "counter":
-        return SortedCounter(dict(items))
+        return collections.Counter(dict(items))
     if tag == "defaults":
-        own: Json = {one.__name__: one for one in (SortedCounter, SortedDict, SortedSet)}
-        own["deque"] = collections.deque
-        return SortedDefaults({**vars(builtins), **own, **script}[items[0]], items[1])
-    return {**vars(builtins), "dict": SortedDict, "set": SortedSet}[tag](items)
+        makers = {**vars(builtins), **vars(collections), **script}
+        return collections.defaultdict(makers[items[0]], items[1])
+    return {**vars(builtins), "set": SortedSet}[tag](items)
 
 
 def from_client(value: Any) -> Any:
@@ -116,7 +110,7 @@ def from_client(value: Any) -> Any:
     if isinstance(value, list):
         return tuple(map(from_client, value))
     if isinstance(value, dict):
-        return SortedDict((key, from_client(item)) for key, item in value.items())
+        return {key: from_client(item) for key, item in value.items()}
     return value
 
 
@@ -148,7 +142,7 @@ class Runtime:
         self.names: List[str] = []
         self.index = 0
         # Keys are JSON text. `key` is that of the instance whose handler is running.
-        self.instances: Dict[str, Store] = {}
+        self.instances: Dict[str, Node] = {}
         self.key = ""
         self.deadlines: Dict[Tuple[str, str], float] = {}
         self.unanswered: Dict[Request, Json] = {}
@@ -178,7 +172,7 @@ class Runtime:
         if asked is None:
             return
         kind = asked["body"]["type"]
-        field, value = REQUESTS[TASK][kind][1], unaliased(value)
+        field = REQUESTS[TASK][kind][1]
         if field == "messages":
             value = list(value)
         elif kind == "cas" and value is not True:
@@ -229,9 +223,9 @@ class Runtime:
 
     # What calls a script.
 
-    def instance(self, key: str) -> Store:
+    def instance(self, key: str) -> Node:
         if key not in self.instances:
-            self.instances[key] = new_node(self.index, len(self.names))
+            self.instances[key] = Node(self.index, len(self.names), Disk())
             for name in ("on_first_start", "on_start"):
                 if name in self.script:
                     self.call(key, name)
@@ -240,7 +234,6 @@ class Runtime:
     def call(self, key: str, name: str, /, *arguments: Any, **fields: Any) -> None:
         node, self.key = self.instance(key), key
         self.script[name](node, *arguments, **fields)
-        settle(node)
 
     def start(self, message: Json) -> None:
         self.names = message["body"]["node_ids"]

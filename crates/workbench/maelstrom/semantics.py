@@ -1,18 +1,14 @@
-# Runs a script in CPython as Faultline's interpreter does. The two differ in two ways: sets and
-# dicts iterate in sorted order, and state keeps no aliases from one call to the next.
+# Runs a script in CPython. Where that promises no order, in a set, the order is sorted, as in
+# Faultline's interpreter.
 
 import __future__
 
 import ast
-import builtins
-import collections
 import dataclasses
 import enum
 import functools
-import reprlib
 import sys
 import types
-from collections.abc import ItemsView, KeysView, ValuesView
 from typing import Any, Callable, Collection, Dict, Iterator, Tuple
 
 SCRIPT_FILE = "<script>"
@@ -73,7 +69,7 @@ def key_order(key: Any) -> Tuple[Any, ...]:
 
 
 def in_order(table: Collection[Any], keys: Iterator[Any]) -> Iterator[Any]:
-    """The keys of a set or dict in sorted order. Like Python's own iterator, it notices growth."""
+    """The items of a set in sorted order. Like Python's own iterator, it notices growth."""
     ordered = sorted(keys, key=key_order)
 
     def walk() -> Iterator[Any]:
@@ -82,7 +78,7 @@ def in_order(table: Collection[Any], keys: Iterator[Any]) -> Iterator[Any]:
                 break
             yield key
         if len(table) != len(ordered):
-            raise RuntimeError("a set or dict changed size during iteration")
+            raise RuntimeError("a set changed size during iteration")
 
     return walk()
 
@@ -124,118 +120,9 @@ class SortedSet(set):
     union = keeping_order(set.union)
 
 
-class SortedKeys(KeysView):
-    def __repr__(self) -> str:
-        return f"dict_keys({list(self)})"
-
-
-class SortedValues(ValuesView):
-    def __repr__(self) -> str:
-        return f"dict_values({list(self)})"
-
-
-class SortedItems(ItemsView):
-    def __repr__(self) -> str:
-        return f"dict_items({list(self)})"
-
-
-class SortedDict(dict):
-    """A dict that iterates and prints in key order, and has `|` in Python 3.8 too."""
-
-    __slots__ = ()
-
-    def __iter__(self) -> Iterator[Any]:
-        return in_order(self, dict.__iter__(self))
-
-    @reprlib.recursive_repr("{...}")
-    def __repr__(self) -> str:
-        return "{" + ", ".join(f"{key!r}: {value!r}" for key, value in self.items()) + "}"
-
-    def __or__(self, other: Any) -> Any:
-        if not isinstance(other, dict):
-            return NotImplemented
-        if type(self) is SortedDict and isinstance(other, SortedDefaults):
-            return SortedDefaults(other.default_factory, self).__ior__(other)
-        return self.copy().__ior__(other)
-
-    def __ior__(self, other: Any) -> "SortedDict":
-        self.update(other)
-        return self
-
-    def copy(self) -> "SortedDict":
-        return SortedDict(dict.items(self))
-
-    def keys(self) -> Any:
-        return SortedKeys(self)
-
-    def values(self) -> Any:
-        return SortedValues(self)
-
-    def items(self) -> Any:
-        return SortedItems(self)
-
-
-class SortedDefaults(SortedDict, collections.defaultdict):
-    """A `defaultdict` in key order."""
-
-    def __repr__(self) -> str:
-        names: Dict[Any, str] = {SortedSet: "<class 'set'>", SortedDict: "<class 'dict'>"}
-        maker = names.get(self.default_factory, self.default_factory)
-        return f"defaultdict({maker}, {SortedDict.__repr__(self)})"
-
-    def copy(self) -> "SortedDefaults":
-        return SortedDefaults(self.default_factory, dict.items(self))
-
-
-def counting(method: Callable[..., Any]) -> Callable[..., Any]:
-    """An operator of `Counter` that returns a SortedCounter instead of a plain one."""
-
-    def wrapped(*arguments: Any) -> Any:
-        result = method(*arguments)
-        return result if result is NotImplemented else SortedCounter(result)
-
-    return wrapped
-
-
-class SortedCounter(SortedDict, collections.Counter):
-    """A `Counter` in key order, which is as in Python 3.10 also in earlier versions."""
-
-    def __repr__(self) -> str:
-        return f"Counter({dict(self.most_common())!r})" if self else "Counter()"
-
-    def __eq__(self, other: Any) -> Any:
-        if not isinstance(other, SortedCounter):
-            return dict.__eq__(self, other)
-        return all(self[key] == other[key] for one in (self, other) for key in dict.keys(one))
-
-    def __ne__(self, other: Any) -> bool:
-        return not self == other
-
-    def __ior__(self, other: Any) -> Any:
-        return collections.Counter.__ior__(self, other)
-
-    def copy(self) -> "SortedCounter":
-        return SortedCounter(self)
-
-    def total(self) -> int:
-        return sum(dict.values(self))
-
-    __add__ = counting(collections.Counter.__add__)
-    __and__ = counting(collections.Counter.__and__)
-    __or__ = counting(collections.Counter.__or__)
-    __sub__ = counting(collections.Counter.__sub__)
-
-
-def import_sorted(name: str, *arguments: Any) -> Any:
-    """`__import__`, with the sorted classes in `collections` and `dataclasses`."""
-    module = __import__(name, *arguments)
-    if name == "collections":
-        changes: Dict[str, Any] = {"defaultdict": SortedDefaults, "Counter": SortedCounter}
-    elif name == "dataclasses":
-        changes = {"asdict": functools.partial(dataclasses.asdict, dict_factory=SortedDict)}
-    else:
-        return module
-    return types.SimpleNamespace(**{**vars(module), **changes})
+# A `defaultdict(set)` prints this name, and a message holds it.
+SortedSet.__module__ = "builtins"
+SortedSet.__name__ = SortedSet.__qualname__ = "set"
 
 
 def compiled(tree: Any, mode: str) -> Any:
@@ -245,7 +132,7 @@ def compiled(tree: Any, mode: str) -> Any:
 
 
 class SortDisplays(ast.NodeTransformer):
-    """Wraps what braces make in the sorted classes, under names that no script can use. Gives
+    """Wraps the sets that braces make in SortedSet, under a name that no script can use. Gives
     such a name to each `lambda` that makes a default, so that a `defaultdict` can be sent."""
 
     def __init__(self, names: Dict[str, Any]) -> None:
@@ -258,13 +145,9 @@ class SortDisplays(ast.NodeTransformer):
             self.names[name] = eval(compiled(ast.Expression(node), "eval"), self.names)
             self.names[name].__name__ = name
             return ast.copy_location(ast.Name(name, ast.Load()), node)
-        if not isinstance(node, ast.expr):
+        if not isinstance(node, (ast.Set, ast.SetComp)):
             return node
-        is_as_dict = isinstance(node, ast.Call) and getattr(node.func, "attr", "") == "_asdict"
-        if not is_as_dict and not isinstance(node, (ast.Set, ast.SetComp, ast.Dict, ast.DictComp)):
-            return node
-        name = "__set__" if isinstance(node, (ast.Set, ast.SetComp)) else "__table__"
-        return ast.copy_location(ast.Call(ast.Name(name, ast.Load()), [node], []), node)
+        return ast.copy_location(ast.Call(ast.Name("__set__", ast.Load()), [node], []), node)
 
 
 def module_with(names: Dict[str, Any]) -> Dict[str, Any]:
@@ -280,9 +163,7 @@ def load_script(source: str, host: Dict[str, Any]) -> Dict[str, Any]:
     sys.setrecursionlimit(max(sys.getrecursionlimit(), 10_000))
     source = source.lstrip("\ufeff").replace("\r\n", "\n").replace("\r", "\n")
     tree = ast.parse(source, SCRIPT_FILE)
-    names = module_with({"set": SortedSet, "dict": SortedDict, **host})
-    names.update(__set__=SortedSet, __table__=SortedDict)
-    names.update(__builtins__={**vars(builtins), "__import__": import_sorted})
+    names = module_with({"set": SortedSet, "__set__": SortedSet, **host})
     exec(compiled(SortDisplays(names).visit(tree), "exec"), names)
     return names
 
@@ -313,60 +194,20 @@ def stable_hash(value: Any) -> int:
     return absorb(0, value) >> 32
 
 
-def unaliased(value: Any) -> Any:
-    """A copy in which nothing that can change is reachable in two ways."""
-    if value is None or isinstance(value, (int, float, str, bytes, enum.Enum, Request, Store)):
-        return value
-    if isinstance(value, (type, types.FunctionType, types.MethodType, type(NotImplemented))):
-        return value
-    if isinstance(value, tuple):
-        return tuple.__new__(type(value), [unaliased(item) for item in value])
-    if isinstance(value, collections.deque):
-        return collections.deque(map(unaliased, value), value.maxlen)
-    if isinstance(value, bytearray):
-        return bytearray(value)
-    if isinstance(value, list):
-        return [unaliased(item) for item in value]
-    if isinstance(value, set):
-        return SortedSet(value)
-    if isinstance(value, dict):
-        copy = SortedDict(value) if type(value) is dict else value.copy()
-        dict.update(copy, [(key, unaliased(item)) for key, item in dict.items(value)])
-        return copy
-    if is_object(value):
-        attributes = attributes_of(value).items()
-        return object_with(type(value), {name: unaliased(item) for name, item in attributes})
-    raise TypeError(f"a {type(value).__name__} can't be stored or sent")
-
-
-class Store:
-    """`node` or `node.disk`. What a call touches is in `__dict__` until `settle` copies it."""
-
-    # A script's names never have this form.
-    __slots__ = ("__dict__", "__kept__", "__given__")
-
-    def __init__(self, **given: Any) -> None:
-        self.__given__ = given
-        self.__kept__: Dict[str, Any] = {}
+class Disk:
+    """`node.disk`."""
 
     def __repr__(self) -> str:
-        return "<node>" if self.__given__ else "<disk>"
-
-    def __getattr__(self, name: str) -> Any:
-        if name in self.__given__:
-            return self.__given__[name]
-        if name not in self.__kept__:
-            raise AttributeError(f"`{name}` is not set")
-        return vars(self).setdefault(name, self.__kept__[name])
+        return "<disk>"
 
 
-def new_node(index: int, count: int) -> Store:
-    """Node `index` of `count`, with nothing stored."""
-    return Store(id=index, count=count, disk=Store())
+class Node:
+    """Node `index` of `count`. A script keeps its state in further attributes."""
 
+    def __init__(self, index: int, count: int, disk: Disk) -> None:
+        self.id = index
+        self.count = count
+        self.disk = disk
 
-def settle(node: Store) -> None:
-    """Ends a call: what it touched is copied, and so loses its aliases."""
-    for store in (node, node.disk):
-        store.__kept__.update((name, unaliased(value)) for name, value in vars(store).items())
-        vars(store).clear()
+    def __repr__(self) -> str:
+        return "<node>"

@@ -16,7 +16,6 @@
 //! - [`link`]: a script and a run in an address. [`maelstrom`]: a script as a program of its own.
 
 pub mod check;
-mod copies;
 mod file;
 mod history;
 pub mod limits;
@@ -28,8 +27,8 @@ mod task;
 mod tasks;
 
 pub use check::{Check, Verdict};
-pub use file::{FILES, TaskFile, shipped_files};
-pub use python::{At, Mistake, builtin_names, callable_names, did_you_mean};
+pub use file::{TaskFile, shipped_files};
+pub use python::{At, Mistake, callable_names, did_you_mean};
 pub use run::Run;
 pub use script::{API, Change, Extra, Function, Handled, Script, handled, owed};
 pub use task::Task;

@@ -3,7 +3,7 @@
 use super::Machine;
 use super::calls::{ANY_NAME, Arguments, Builtin};
 use super::cursors::Cursor;
-use super::heap::{Live, Span, add};
+use super::heap::{Live, Span, View, add};
 use super::{attributes, bytes, floats, formats, modules, show};
 use crate::Value;
 use crate::classes::RowKind;
@@ -217,18 +217,21 @@ fn range(m: &mut Machine<'_>, a: &Arguments<'_>) -> Outcome<Live> {
 fn reversed(m: &mut Machine<'_>, a: &Arguments<'_>) -> Outcome<Live> {
     let subject = match a.get(0) {
         fixed @ (Live::Text(_) | Live::Range(_)) => m.collect_as(Shape::Tuple, fixed)?,
-        Live::Row(RowKind::Deque(_), sequence) => {
-            let cursor = m.deque_cursor(*sequence, true);
-            return m.new_cursor(cursor).map(Live::Cursor);
-        }
         other => *other,
     };
-    let (Live::Tuple(sequence) | Live::List(sequence) | Live::Row(_, sequence)) = subject else {
-        return m
-            .fail(format!("This is {}, which can't be reversed. Sort it first.", subject.noun()));
+    let cursor = match subject {
+        Live::Row(RowKind::Deque(_), sequence) => m.deque_cursor(sequence, true),
+        Live::Tuple(sequence) | Live::List(sequence) | Live::Row(_, sequence) => {
+            Cursor::Backward { sequence, left: m.heap.sequences[sequence].len() }
+        }
+        Live::Dict(table) => m.table_cursor(table, View::Keys, true),
+        Live::View(view, table) => m.table_cursor(table, view, true),
+        _ => {
+            let noun = subject.noun();
+            return m.fail(format!("This is {noun}, which can't be reversed. Sort it first."));
+        }
     };
-    let left = m.heap.sequences[sequence].len();
-    m.new_cursor(Cursor::Backward { sequence, left }).map(Live::Cursor)
+    m.new_cursor(cursor).map(Live::Cursor)
 }
 
 fn sorted<'p>(m: &mut Machine<'p>, a: &Arguments<'p>) -> Outcome<Live> {

@@ -15,9 +15,6 @@ use std::sync::Arc;
 /// Among a built-in's keywords, this admits every name.
 pub const ANY_NAME: &str = "*";
 
-/// Built-ins whose result does not show in which order they read a dict.
-const ORDERLESS: [&str; 9] = ["all", "any", "dict", "max", "min", "set", "sorted", "sum", "update"];
-
 static OBJECT_INIT: Builtin = Builtin::new("object.__init__", 0..=0, |_, _| Ok(Live::None));
 
 /// A built-in function or method.
@@ -191,11 +188,9 @@ impl<'p> Machine<'p> {
         let Live::Dict(table) = value else {
             return self.fail(format!("`**` needs a dict, not {}.", value.noun()));
         };
-        let dict_order = self.dict_order;
         self.each(&Live::View(View::Items, table), &mut |m, pair| {
             m.unpack(&pair, 2).map(|pair| all.extend(pair))
         })?;
-        self.dict_order = dict_order;
         Ok(all)
     }
 
@@ -268,10 +263,7 @@ impl<'p> Machine<'p> {
             Target::Builtin(builtin, receiver) => {
                 arguments.receiver = receiver;
                 self.check_arguments(builtin, arguments)?;
-                let had_order = self.dict_order.is_some();
-                let result = (builtin.run)(self, arguments);
-                self.dict_order.take_if(|_| !had_order && ORDERLESS.contains(&builtin.name));
-                result
+                (builtin.run)(self, arguments)
             }
             Target::Function(_) | Target::Method(..) | Target::Class(_)
                 if arguments.key.is_some() =>

@@ -114,7 +114,8 @@ impl<'p> Machine<'p> {
                 if length != self.heap.tables[*b].entries.len() || !self.is_subset(*a, *b)? {
                     return Ok(false);
                 }
-                for place in 0..length {
+                for turn in 0..length {
+                    let place = self.heap.tables[*a].order.place(turn);
                     // An `__eq__` may have changed the dicts.
                     let [Some(a), Some(b)] = [a, b].map(|table| {
                         self.heap.tables[*table].entries.get(place).map(|entry| entry.1)
@@ -269,12 +270,7 @@ impl<'p> Machine<'p> {
                 let offset = i128::from(*number) - span.start;
                 Ok(offset % span.step == 0 && (0..span.length).contains(&(offset / span.step)))
             }
-            _ => {
-                let dict_order = self.dict_order;
-                let is_in = self.any(container, &|machine, own| machine.equal(own, item, 0));
-                self.dict_order = dict_order;
-                is_in
-            }
+            _ => self.any(container, &|machine, own| machine.equal(own, item, 0)),
         }
     }
 

@@ -2,10 +2,11 @@
 
 use super::Machine;
 use super::heap::{Live, Table, add};
+use crate::aliases::{self, Root};
 use crate::classes::{Kind, Missing, RowKind};
 use crate::limits::VALUE_DEPTH_MAX;
 use crate::mistake::Outcome;
-use crate::{Defaulting, Object, Row, Symbol, Value};
+use crate::{Defaulting, Entries, Object, Row, Symbol, Value};
 use std::sync::Arc;
 
 /// What a copy is for.
@@ -53,23 +54,37 @@ impl Machine<'_> {
         self.sequence(thawed)
     }
 
-    fn thaw_dict(&mut self, entries: &[(Value, Value)], missing: Missing) -> Outcome<Live> {
+    fn thaw_dict(&mut self, entries: &Entries, missing: Missing) -> Outcome<Live> {
         let mut thawed = self.heap.spare_entries.take();
-        for (key, value) in entries {
+        for (key, value) in entries.iter() {
             thawed.push((key.clone(), self.thaw(value)?));
         }
-        self.table(Table { entries: thawed, version: 0, missing }).map(Live::Dict)
+        let order = entries.order().clone();
+        self.table(Table { entries: thawed, order, version: 0, missing }).map(Live::Dict)
     }
 
-    /// A copy of the constant with this index, which the call may not change.
+    /// The call's one copy of the constant with this index, which it may not change. Each read costs
+    /// the same.
     pub(super) fn thaw_constant(&mut self, index: usize) -> Outcome<Live> {
+        if let Some((value, fuel)) = self.heap.constant_read(index) {
+            return self.pay(fuel as usize).map(|()| value);
+        }
+        let program = self.program;
         let before = self.heap.ends();
-        let value = self.thaw(&self.program.constants[index].2)?;
+        let fuel = self.fuel;
+        let value = self.thaw(&program.constants[index].2)?;
+        if value.container().is_none() {
+            return Ok(value);
+        }
+
         for (kind, end) in self.heap.ends().into_iter().enumerate() {
             self.heap.constant[kind].extend((before[kind] < end).then_some(before[kind]..end));
         }
-        self.heap.constants_read.extend(value.container().map(|_| (index, value)));
-        Ok(value)
+        let read = &mut self.heap.constants_read;
+        read.resize(read.len().max(index + 1), None);
+        read[index] = Some((value, fuel - self.fuel));
+        self.join(aliases::within(&program.aliases, Root::Constant(index)))?;
+        Ok(self.heap.constant_read(index).map_or(value, |(joined, _)| joined))
     }
 
     /// Whether it is still what thawing `stored` has made. It may say no to a value that is.
@@ -94,10 +109,11 @@ impl Machine<'_> {
             }
             (Live::Set(at), Value::Set(keys)) => self.heap.tables[*at].keys().eq(&**keys),
             (Live::Dict(at), Value::Dict(entries)) => {
-                let Table { entries: own, missing, .. } = &self.heap.tables[*at];
+                let Table { entries: own, order, missing, .. } = &self.heap.tables[*at];
                 let mut pairs = own.iter().zip(&**entries);
                 *missing == Missing::Raises
                     && own.len() == entries.len()
+                    && order == entries.order()
                     && pairs.all(|((key, own), entry)| {
                         *key == entry.0 && self.is_unchanged(own, &entry.1)
                     })
@@ -186,9 +202,10 @@ impl Machine<'_> {
             }
             Live::Dict(at) => {
                 self.pay_for_keys(at)?;
-                let Table { entries, missing, .. } = self.heap.tables[at].clone();
+                let Table { entries, order, missing, .. } = self.heap.tables[at].clone();
                 let entry = |(key, value)| Ok((key, self.frozen(&value, purpose, depth + 1)?));
                 let entries = entries.into_iter().map(entry).collect::<Outcome<_>>()?;
+                let entries = Entries::new(entries, order);
                 match missing {
                     Missing::Raises => Value::Dict(entries),
                     _ => Value::Defaulting(Arc::new(Defaulting { missing, entries })),

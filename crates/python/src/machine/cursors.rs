@@ -3,7 +3,6 @@
 use super::Machine;
 use super::generators::Suspended;
 use super::heap::{Live, Table, View, add};
-use crate::DictOrder;
 use crate::classes::RowKind;
 use crate::mistake::Outcome;
 use crate::syntax::{Comprehension, Exception, Expr, Shape};
@@ -25,9 +24,10 @@ pub enum Cursor<'p> {
     Table {
         table: usize,
         view: View,
-        next: usize,
+        /// The turns that are left.
+        left: Range<usize>,
         version: u32,
-        order: DictOrder,
+        is_backward: bool,
     },
     /// What is left of the range.
     Range(usize),
@@ -57,22 +57,13 @@ impl<'p> Machine<'p> {
         Ok(add(&mut self.cursors, cursor))
     }
 
+    pub(super) fn table_cursor(&self, table: usize, view: View, is_backward: bool) -> Cursor<'p> {
+        let Table { entries, version, .. } = &self.heap.tables[table];
+        Cursor::Table { table, view, left: 0..entries.len(), version: *version, is_backward }
+    }
+
     /// `iter(value)`.
     pub(super) fn cursor(&mut self, value: &Live) -> Outcome<usize> {
-        let mut order = DictOrder::Sorted;
-        if let Live::Dict(table) | Live::View(_, table) = *value
-            && self.heap.tables[table].entries.len() > 1
-        {
-            self.dict_order.get_or_insert(self.at);
-            order = self.reordering.at(self.at.line);
-        }
-        let over = |table: usize, view| Cursor::Table {
-            table,
-            view,
-            next: 0,
-            version: self.heap.tables[table].version,
-            order,
-        };
         let cursor = match *value {
             Live::Cursor(at) => return Ok(at),
             Live::Row(RowKind::Deque(_), sequence) => self.deque_cursor(sequence, false),
@@ -80,8 +71,8 @@ impl<'p> Machine<'p> {
                 Cursor::Forward { sequence, next: 0 }
             }
             Live::Object(..) => return self.own_cursor(value),
-            Live::Set(table) | Live::Dict(table) => over(table, View::Keys),
-            Live::View(view, table) => over(table, view),
+            Live::Set(table) | Live::Dict(table) => self.table_cursor(table, View::Keys, false),
+            Live::View(view, table) => self.table_cursor(table, view, false),
             Live::Range(at) => {
                 let span = self.heap.ranges[at];
                 Cursor::Range(add(&mut self.heap.ranges, span))
@@ -148,15 +139,16 @@ impl<'p> Machine<'p> {
                 *left -= 1;
                 Ok(self.heap.sequences[*sequence].get(*left).cloned())
             }
-            Cursor::Table { table, view, next, version, order } => {
+            Cursor::Table { table, view, left, version, is_backward } => {
                 if self.heap.tables[*table].version != *version {
                     return self.fail(
                         "This set or dict gained or lost an item during the loop. Loop over a copy: `list(…)`.",
                     );
                 }
-                *next += 1;
-                let count = self.heap.tables[*table].entries.len();
-                self.entry(*table, *view, order.place(*next - 1, count))
+                match if *is_backward { left.next_back() } else { left.next() } {
+                    Some(turn) => self.entry(*table, *view, turn).map(Some),
+                    None => Ok(None),
+                }
             }
             Cursor::Range(left) if self.heap.ranges[*left].length == 0 => Ok(None),
             Cursor::Range(left) => {
@@ -193,16 +185,14 @@ impl<'p> Machine<'p> {
         }
     }
 
-    fn entry(&mut self, table: usize, view: View, place: usize) -> Outcome<Option<Live>> {
-        let Some((key, value)) = self.heap.tables[table].entries.get(place).cloned() else {
-            return Ok(None);
-        };
+    fn entry(&mut self, table: usize, view: View, turn: usize) -> Outcome<Live> {
+        let Table { entries, order, .. } = &self.heap.tables[table];
+        let (key, value) = entries[order.place(turn)].clone();
         match view {
             View::Keys => self.thaw(&key),
             View::Values => Ok(value),
             View::Items => self.thaw(&key).and_then(|key| self.tuple(vec![key, value])),
         }
-        .map(Some)
     }
 
     fn generate(

@@ -4,6 +4,7 @@ use super::Machine;
 use super::builtins::builtin;
 use super::calls::{ANY_NAME, Arguments, Builtin, Target};
 use super::heap::{Live, Table, View};
+use crate::Value;
 use crate::classes::{MAKERS, Missing};
 use crate::mistake::Outcome;
 use crate::sort::sorted;
@@ -39,8 +40,9 @@ pub fn counter(m: &mut Machine<'_>, a: &Arguments<'_>) -> Outcome<Live> {
 fn most_common(m: &mut Machine<'_>, a: &Arguments<'_>) -> Outcome<Live> {
     let wanted = if matches!(a.get(0), Live::None) { i64::MAX } else { m.integer(a.get(0))? };
     let counts = m.counts(a.own())?;
-    let pairs: Vec<_> =
-        counts.into_iter().zip(m.collect(&Live::View(View::Items, a.own()))?).collect();
+    let items = m.collect(&Live::View(View::Items, a.own()))?;
+    let counts = m.heap.tables[a.own()].places().map(|place| counts[place]);
+    let pairs = Vec::from_iter(counts.zip(items));
     let pairs = sorted(&pairs, &|(a, _), (b, _)| b.cmp(a));
     m.list((0..wanted).zip(pairs).map(|(_, (_, pair))| pair).collect())
 }
@@ -109,7 +111,6 @@ impl<'p> Machine<'p> {
             let new = m.arithmetic(operator, m.count(&old)?, m.count(by)?)?;
             m.set_item(&Live::Dict(table), key, new)
         };
-        let dict_order = self.dict_order;
         match a.get(0) {
             Live::None => {}
             Live::Dict(other) => self.each(&Live::View(View::Items, *other), &mut |m, pair| {
@@ -117,7 +118,6 @@ impl<'p> Machine<'p> {
             })?,
             items => self.each(items, &mut |m, item| change(m, &item, &Live::Int(1)))?,
         }
-        self.dict_order = dict_order;
         a.named.iter().try_for_each(|(name, by)| {
             let name = self.kept(name.clone());
             change(self, &name, by)
@@ -125,14 +125,20 @@ impl<'p> Machine<'p> {
         Ok(Live::None)
     }
 
-    /// Each key of either counter, with its two counts.
-    fn paired(&mut self, a: usize, b: usize) -> Outcome<Vec<(crate::Value, i64, i64)>> {
-        let (keys, counts) =
-            (self.combined(Binary::Or, a, b)?.entries, [self.counts(a)?, self.counts(b)?]);
+    /// Each key of either counter, with its two counts. Those of the first counter come first.
+    fn paired(&mut self, a: usize, b: usize) -> Outcome<Vec<(Value, i64, i64)>> {
+        self.pay_for_keys(a)?;
+        self.pay_for_keys(b)?;
+        let counts = [self.counts(a)?, self.counts(b)?];
         let count = |side: usize, key: &_| {
             self.find([a, b][side], key).map_or(0, |place| counts[side][place])
         };
-        Ok(keys.into_iter().map(|(key, _)| (key.clone(), count(0, &key), count(1, &key))).collect())
+        let keys = |table: usize| {
+            let table = &self.heap.tables[table];
+            table.places().map(|place| &table.entries[place].0)
+        };
+        let all = keys(a).chain(keys(b).filter(|key| self.find(a, key).is_err()));
+        Ok(all.map(|key| (key.clone(), count(0, key), count(1, key))).collect())
     }
 
     #[inline(never)]
@@ -148,7 +154,7 @@ impl<'p> Machine<'p> {
         a: usize,
         b: usize,
     ) -> Outcome<Live> {
-        let mut table = Table { missing: Missing::IsZero, ..Table::default() };
+        let table = self.table(Table { missing: Missing::IsZero, ..Table::default() })?;
         for (key, a, b) in self.paired(a, b)? {
             let count = match operator {
                 Binary::Or => Live::Int(a.max(b)),
@@ -156,9 +162,9 @@ impl<'p> Machine<'p> {
                 _ => self.arithmetic(operator, a, b)?,
             };
             if count.number() > Some(0) {
-                table.entries.push((key, count));
+                self.insert(table, key, count)?;
             }
         }
-        self.table(table).map(Live::Dict)
+        Ok(Live::Dict(table))
     }
 }

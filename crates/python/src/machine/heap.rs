@@ -3,9 +3,10 @@
 
 use super::Machine;
 use super::exceptions::Raised;
-use super::sharing::Reached;
+use super::sharing::Walk;
 use super::spare::Spare;
 use crate::classes::{Class, Kind, Missing, RowKind};
+use crate::entries::Order;
 use crate::limits::TEXT_BYTES_MAX;
 use crate::mistake::Outcome;
 use crate::value::BYTES_PER_CELL;
@@ -17,6 +18,8 @@ use std::sync::Arc;
 
 /// Items that an insertion or a removal shifts for one unit of fuel.
 pub const SHIFTS_PER_FUEL: usize = 32;
+/// Places of a dict's [`Order`] that it renumbers for one. They are an eighth of the size of an entry.
+const PLACES_PER_FUEL: usize = 8 * SHIFTS_PER_FUEL;
 
 /// Each `usize` is an index into the [`Heap`], or into the machine's cursors.
 #[derive(Clone, Copy)]
@@ -58,6 +61,8 @@ pub enum View {
 pub struct Table {
     /// Sorted by [`Value::key_order`]. In a set, each value is `None`.
     pub entries: Vec<(Value, Live)>,
+    /// The order of a dict's entries. A set's is always empty.
+    pub order: Order,
     /// Counts changes of the keys, which a loop over them must notice.
     pub version: u32,
     pub missing: Missing,
@@ -77,6 +82,16 @@ impl Table {
 
     pub fn value(&self, place: usize) -> Live {
         self.entries[place].1
+    }
+
+    /// The places of the entries, in the order of a loop.
+    pub fn places(&self) -> impl Iterator<Item = usize> {
+        (0..self.entries.len()).map(|turn| self.order.place(turn))
+    }
+
+    /// What an insertion or a removal at this place costs.
+    fn shifting_fuel(&self, place: usize) -> usize {
+        1 + (self.entries.len() - place) / SHIFTS_PER_FUEL + self.order.size() / PLACES_PER_FUEL
     }
 }
 
@@ -110,13 +125,13 @@ pub struct Heap {
     pub sorting: Vec<usize>,
     /// The sequences, and the tables, that are copies of constants, in rising order.
     pub constant: [Vec<Range<usize>>; 2],
-    /// Those copies, each with the index of its constant.
-    pub constants_read: Vec<(usize, Live)>,
+    /// Those copies by the index of their constant, each with the fuel that it took.
+    pub constants_read: Vec<Option<(Live, u32)>>,
     /// How often each sequence has changed as a deque. It reaches up to the last that a loop is over.
     pub deque_changes: Vec<u32>,
     /// The containers whose `repr` is being put together.
     pub showing: Vec<(bool, usize)>,
-    pub reached: Reached,
+    pub walk: Walk,
     pub spare_items: Spare<Live>,
     pub spare_entries: Spare<(Value, Live)>,
 }
@@ -137,6 +152,11 @@ impl Heap {
         [self.sequences.len(), self.tables.len()]
     }
 
+    /// The copy of the constant with this index, and its fuel, if the call has made one.
+    pub fn constant_read(&self, index: usize) -> Option<(Live, u32)> {
+        *self.constants_read.get(index)?
+    }
+
     /// Empties it, and leaves its room to the next call.
     pub fn leave(&mut self) {
         let Heap {
@@ -153,7 +173,7 @@ impl Heap {
             constants_read,
             deque_changes,
             showing,
-            reached: _,
+            walk: _,
             spare_items,
             spare_entries,
         } = self;
@@ -382,28 +402,42 @@ impl Machine<'_> {
         self.heap.tables[table].entries.binary_search_by(|(own, _)| own.key_order(key))
     }
 
-    /// Sets the value of a key. As in Python, an equal key that is there already stays.
-    pub(super) fn insert(&mut self, table: usize, key: Value, value: Live) -> Outcome<()> {
-        let found = self.find(table, &key);
-        let table = &mut self.heap.tables[table];
+    /// Sets the value of a key of a dict. As in Python, an equal key that is there already stays,
+    /// and keeps its turn.
+    pub(super) fn insert(&mut self, dict: usize, key: Value, value: Live) -> Outcome<()> {
+        let found = self.find(dict, &key);
+        let Table { entries, order, .. } = &mut self.heap.tables[dict];
         match found {
             Ok(place) => {
-                table.entries[place].1 = value;
+                entries[place].1 = value;
                 Ok(())
             }
             Err(place) => {
-                let shifted = table.entries.len() - place;
-                table.entries.insert(place, (key, value));
-                table.version += 1;
-                self.pay(1 + shifted / SHIFTS_PER_FUEL)
+                order.insert(place, entries.len());
+                self.insert_at(dict, place, (key, value))
             }
         }
     }
 
+    /// Adds an entry, and leaves the table's order to the caller.
+    pub(super) fn insert_at(
+        &mut self,
+        table: usize,
+        place: usize,
+        entry: (Value, Live),
+    ) -> Outcome<()> {
+        let cost = self.heap.tables[table].shifting_fuel(place);
+        let table = &mut self.heap.tables[table];
+        table.entries.insert(place, entry);
+        table.version += 1;
+        self.pay(cost)
+    }
+
     pub(super) fn remove_at(&mut self, table: usize, place: usize) -> Outcome<(Value, Live)> {
-        self.pay(1 + (self.heap.tables[table].entries.len() - place) / SHIFTS_PER_FUEL)?;
+        self.pay(self.heap.tables[table].shifting_fuel(place))?;
         let table = &mut self.heap.tables[table];
         table.version += 1;
+        table.order.remove(place);
         Ok(table.entries.remove(place))
     }
 }

@@ -31,10 +31,11 @@ mod state;
 mod statements;
 mod steps;
 
+use crate::aliases::{Alias, Root};
 use crate::limits::{DEPTH_MAX, FUEL_MAX};
 use crate::mistake::{At, Outcome, fail};
 use crate::syntax::Expr;
-use crate::{Call, Host, Node, Program, Ran, Reordering, Sharing, Value};
+use crate::{Call, Host, Node, Program, Ran, Value};
 pub use builtins::{builtin, builtin_names, callable_names, is_reserved};
 use calls::Arguments;
 pub use calls::Builtin;
@@ -65,8 +66,6 @@ pub struct Machine<'p> {
     /// Where a mistake would be reported.
     at: At,
     exceptions: Exceptions,
-    dict_order: Option<At>,
-    pub reordering: Reordering,
     is_too_large: bool,
     is_traced: bool,
     lines: Vec<u32>,
@@ -75,7 +74,6 @@ pub struct Machine<'p> {
     is_line_open: bool,
     /// Whether a call of `print`, or one of its arguments, is being evaluated.
     is_printing: bool,
-    sharings: Vec<Sharing>,
 }
 
 impl Drop for Machine<'_> {
@@ -105,15 +103,12 @@ impl<'p> Machine<'p> {
             depth: 0,
             at: At::START,
             exceptions: Exceptions::default(),
-            dict_order: None,
-            reordering: Reordering::default(),
             is_too_large: false,
             is_traced,
             lines: Vec::new(),
             printed: Vec::new(),
             is_line_open: false,
             is_printing: false,
-            sharings: Vec::new(),
         }
     }
 
@@ -133,17 +128,22 @@ impl<'p> Machine<'p> {
         }
         let result = self.call_function(function, &arguments)?;
         let truth = (!matches!(result, Live::None)).then(|| self.truth(&result)).transpose()?;
-        let after = self.node_after()?;
-        self.sharings = self.find_sharings(&function.signature.name);
-        Ok((truth, after))
+        Ok((truth, self.node_after()?))
     }
 
-    /// Evaluates a top-level constant. All constants of a program share the `fuel`.
-    pub fn constant(mut self, expr: &'p Expr, slots: usize, fuel: &mut u32) -> Outcome<Value> {
+    /// Evaluates the next top-level constant, and finds its aliases. All constants share the `fuel`.
+    pub fn constant(
+        mut self,
+        expr: &'p Expr,
+        slots: usize,
+        fuel: &mut u32,
+    ) -> Outcome<(Value, Vec<Alias>)> {
         (self.slots, self.fuel) = (vec![None; slots], *fuel);
         let value = self.eval(expr).and_then(|value| {
             self.at = expr.at;
-            self.freeze_to_keep(&value)
+            let frozen = self.freeze_to_keep(&value)?;
+            let root = Root::Constant(self.program.constants.len());
+            Ok((frozen, self.find_aliases(Some((root, value)))))
         });
         *fuel = self.fuel;
         value
@@ -156,10 +156,8 @@ impl<'p> Machine<'p> {
             fuel: FUEL_MAX - self.fuel,
             lines: std::mem::take(&mut self.lines),
             printed: std::mem::take(&mut self.printed),
-            dict_order: self.dict_order,
             is_too_large: self.is_too_large,
             is_assertion: self.exceptions.is_assertion(),
-            sharings: std::mem::take(&mut self.sharings),
         }
     }
 

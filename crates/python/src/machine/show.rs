@@ -7,7 +7,7 @@ use super::heap::{Live, Span, Table, View};
 use crate::classes::{Kind, Missing};
 use crate::limits::{PRINTS_MAX, TEXT_BYTES_MAX, VALUE_DEPTH_MAX};
 use crate::mistake::Outcome;
-use crate::{Defaulting, Object, Row, Symbol, Value};
+use crate::{Defaulting, Entries, Object, Row, Symbol, Value};
 use std::sync::Arc;
 
 impl Machine<'_> {
@@ -76,7 +76,7 @@ impl Machine<'_> {
     #[inline(never)]
     fn shown_table(&mut self, value: &Live, at: usize, depth: u32) -> Outcome<Value> {
         self.pay_for_keys(at)?;
-        let Table { entries: own, missing, .. } = self.heap.tables[at].clone();
+        let Table { entries: own, order, missing, .. } = self.heap.tables[at].clone();
         let is_set = matches!(value, Live::Set(_));
         let has_own_repr = |part: &Value| match part {
             Value::Object(object) => object.class.has_own_repr,
@@ -93,8 +93,11 @@ impl Machine<'_> {
         }
         Ok(match missing {
             _ if is_set => Value::Set(entries.into_iter().map(|(key, _)| key).collect()),
-            Missing::Raises => Value::Dict(entries.into()),
-            _ => Value::Defaulting(Arc::new(Defaulting { missing, entries: entries.into() })),
+            Missing::Raises => Value::Dict(Entries::new(entries, order)),
+            _ => Value::Defaulting(Arc::new(Defaulting {
+                missing,
+                entries: Entries::new(entries, order),
+            })),
         })
     }
 

@@ -1,11 +1,12 @@
 //! The node's attributes during a call.
 
 use super::Machine;
-use super::heap::Live;
-use super::sharing::Root;
+use super::heap::{Live, SHIFTS_PER_FUEL};
 use crate::Node;
+use crate::aliases::{self, Alias, Aliases, Root};
 use crate::limits::STATE_CELLS_MAX;
 use crate::mistake::{At, Outcome};
+use crate::sort::sorted;
 use crate::syntax::{Attribute, Exception, Field};
 
 /// An attribute that the call has read or set.
@@ -20,13 +21,54 @@ pub struct Touched {
 
 impl Touched {
     pub fn root(&self) -> Root {
-        if self.is_disk { Root::Disk(self.attribute) } else { Root::Memory(self.attribute) }
+        Root::of_attribute(self.is_disk, self.attribute)
     }
 }
 
 impl Machine<'_> {
     fn touched(&mut self, is_disk: bool, attribute: usize) -> Option<&mut Touched> {
         self.touched.iter_mut().find(|one| one.attribute == attribute && one.is_disk == is_disk)
+    }
+
+    fn is_touched(&self, root: Root) -> bool {
+        self.touched.iter().any(|touched| touched.root() == root)
+    }
+
+    /// Copies a stored attribute into the heap, unless it is there.
+    fn thaw_attribute(&mut self, node: &Node, root: Root) -> Outcome<()> {
+        let (Root::Disk(attribute) | Root::Memory(attribute)) = root else { return Ok(()) };
+        let is_disk = matches!(root, Root::Disk(_));
+        if let Some(stored) = node.store(is_disk).get(attribute).filter(|_| !self.is_touched(root))
+        {
+            let value = self.thaw(stored)?;
+            self.touched.push(Touched { is_disk, attribute, value, at: self.at });
+        }
+        Ok(())
+    }
+
+    /// Thaws an attribute together with all others that a change to it may show in.
+    fn touch(&mut self, node: &Node, root: Root) -> Outcome<()> {
+        let first = self.touched.len();
+        self.thaw_attribute(node, root)?;
+        let all = node.aliases.all();
+        if all.is_empty() {
+            return Ok(());
+        }
+
+        let mut next = first;
+        while let Some(root) = self.touched.get(next).map(Touched::root) {
+            self.pay(all.len() / SHIFTS_PER_FUEL)?;
+            for Alias { place, home } in all {
+                if place.root == root {
+                    self.thaw_attribute(node, home.root)?;
+                } else if home.root == root {
+                    self.thaw_attribute(node, place.root)?;
+                }
+            }
+            next += 1;
+        }
+        (first..next)
+            .try_for_each(|index| self.join(aliases::within(all, self.touched[index].root())))
     }
 
     /// Whether the node or its disk has this attribute now.
@@ -53,10 +95,9 @@ impl Machine<'_> {
         if let Some(touched) = self.touched(is_disk, index) {
             return Ok(touched.value);
         }
-        if let Some(stored) = node.store(is_disk).get(index) {
-            let value = self.thaw(stored)?;
-            self.touched.push(Touched { is_disk, attribute: index, value, at: self.at });
-            return Ok(value);
+        self.touch(node, Root::of_attribute(is_disk, index))?;
+        if let Some(touched) = self.touched(is_disk, index) {
+            return Ok(touched.value);
         }
         let [own, other] = if is_disk { ["node.disk", "node"] } else { ["node", "node.disk"] };
         let is_elsewhere =
@@ -83,6 +124,15 @@ impl Machine<'_> {
         let Field::Stored(attribute) = attribute.field else {
             return self.fail(format!("`node.{}` can't be changed.", attribute.name));
         };
+        // The old value may be the home of others, which then need another.
+        let root = Root::of_attribute(is_disk, attribute);
+        if let Some(node) = self.node.filter(|_| !self.is_touched(root)) {
+            self.pay(node.aliases.all().len() / SHIFTS_PER_FUEL)?;
+            if node.aliases.all().iter().any(|alias| alias.home.root == root) {
+                self.touch(node, root)?;
+            }
+        }
+
         let new = Touched { is_disk, attribute, value, at };
         match self.touched(is_disk, attribute) {
             Some(touched) => *touched = new,
@@ -117,6 +167,26 @@ impl Machine<'_> {
                 "A node can keep at most {STATE_CELLS_MAX} values, and this makes more."
             ));
         }
+
+        if let Some(aliases) = self.new_aliases(before.aliases.all())? {
+            after.get_or_insert_with(|| before.clone()).aliases = aliases;
+        }
         Ok(after)
+    }
+
+    /// `None` if the call has left the aliases as they were. An attribute that it has not touched
+    /// shares nothing with those that it has, apart from constants.
+    fn new_aliases(&mut self, old: &[Alias]) -> Outcome<Option<Aliases>> {
+        let mut all = self.find_aliases(None);
+        let is_same = |root| aliases::within(&all, root) == aliases::within(old, root);
+        if self.touched.iter().map(Touched::root).all(is_same) {
+            return Ok(None);
+        }
+
+        all.extend(old.iter().filter(|alias| !self.is_touched(alias.place.root)).cloned());
+        // Fuel bounds the memory of a search, so it pays for what is stored.
+        let size = |alias: &Alias| 1 + (alias.place.path.len() + alias.home.path.len()) / 2;
+        self.pay(all.iter().map(size).sum())?;
+        Ok(Some(Aliases::new(sorted(&all, &|a, b| a.place.cmp(&b.place)))))
     }
 }

@@ -31,7 +31,10 @@ const INSTEAD: &[(&str, &str)] = &[
     ("abc Protocol", " Use a plain class, whose methods raise `NotImplementedError`."),
     ("sys", " For a number above all others, use `math.inf`."),
     ("cache lru_cache", " Leave it out, or keep the results in a dict in `node`."),
-    ("OrderedDict", " Use a dict, and a `deque` of its keys for their order."),
+    (
+        "OrderedDict",
+        " Use a dict, which keeps the order of insertion. `next(iter(d))` is its oldest key, and `d[key] = d.pop(key)` moves a key to the end.",
+    ),
     ("TypedDict", " Use a dataclass, or a plain dict."),
     ("StrEnum", " Extend both `str` and `Enum`, as in `class State(str, Enum)`."),
     ("frozenset", " Use a set, or `tuple(sorted(items))` as a key."),

@@ -10,7 +10,7 @@ use crate::mistake::{At, Outcome, did_you_mean, fail};
 use crate::syntax::{
     Attribute, Binary, CallSite, Callee, Expr, ExprKind, Field, Key, Shape, Type, callee,
 };
-use crate::{Defaulting, HostCall, Symbol, Value};
+use crate::{Defaulting, Entries, HostCall, Symbol, Value};
 use std::sync::Arc;
 
 /// What may take a generator. Each uses it up before it returns, so it never outlives its variables.
@@ -188,8 +188,10 @@ impl Resolver<'_> {
                 return Ok(());
             }
             [maker, rest @ ..] if is_builtin && name == "defaultdict" => {
-                let empty =
-                    Defaulting { missing: self.factory(maker.take())?, entries: Arc::default() };
+                let empty = Defaulting {
+                    missing: self.factory(maker.take())?,
+                    entries: Entries::default(),
+                };
                 maker.kind = ExprKind::Literal(Value::Defaulting(Arc::new(empty)));
                 self.all(rest);
             }

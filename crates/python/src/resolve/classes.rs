@@ -85,10 +85,10 @@ impl Resolver<'_> {
         let [own, fields] = &mut *site.positional else { return usage() };
         let defaults = match &mut *site.named {
             [] => Some(Value::Tuple(Arc::default())),
-            [(option, defaults)] if &**option == "defaults" => self.value(defaults.take(), true)?,
+            [(option, defaults)] if &**option == "defaults" => self.value(defaults.take())?,
             _ => None,
         };
-        let fields = self.value(fields.take(), true)?.unwrap_or_default();
+        let fields = self.value(fields.take())?.unwrap_or_default();
         let names: Option<Vec<&str>> = match &fields {
             Value::Text(all) => {
                 Some(all.split([' ', ',']).filter(|name| !name.is_empty()).collect())
@@ -99,7 +99,7 @@ impl Resolver<'_> {
         else {
             return usage();
         };
-        let is_named_alike = self.value(own.take(), true)? == Some(Value::text(name));
+        let is_named_alike = self.value(own.take())? == Some(Value::text(name));
         if !is_named_alike
             || defaults.len() > names.len()
             || names.len() > ATTRIBUTES_MAX

@@ -41,7 +41,8 @@ impl Resolver<'_> {
     pub(super) fn class_constant(&mut self, field: FieldSource, class: &Class) -> Outcome<()> {
         let Some(expr) = field.value else { return Ok(()) };
         self.hidden.retain(|own| *own != field.name);
-        let value = self.value(expr, false)?.unwrap_or_default();
+        let (value, aliases) = self.evaluate(expr, false)?.unwrap_or_default();
+        self.program.aliases.extend(aliases);
         self.program.constants.push((format!("{}.{}", class.name, field.name), field.at, value));
         self.class_constants.push((field.name, self.program.constants.len() - 1));
         Ok(())
@@ -113,7 +114,7 @@ impl Resolver<'_> {
 
     fn fixed_default(&mut self, expr: Expr) -> Outcome<FieldDefault> {
         let at = expr.at;
-        let value = self.value(expr, true)?.unwrap_or_default();
+        let value = self.value(expr)?.unwrap_or_default();
         match value.can_change() {
             true => fail(
                 at,
@@ -153,7 +154,7 @@ impl Resolver<'_> {
                 };
                 Value::Int(next)
             }
-            _ => match self.value(expr, true)? {
+            _ => match self.value(expr)? {
                 Some(value) => value,
                 None => return Ok(()),
             },

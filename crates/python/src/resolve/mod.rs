@@ -4,12 +4,14 @@
 mod advice;
 mod calls;
 mod classes;
+mod constants;
 mod expressions;
 mod fields;
 mod generators;
 mod imports;
 mod statements;
 
+use crate::aliases::Alias;
 use crate::limits::FUEL_MAX;
 use crate::machine::{Machine, is_reserved};
 use crate::mistake::{At, Mistakes, Outcome, fail};
@@ -166,25 +168,24 @@ impl Resolver<'_> {
             Item::Constant(names, expr) if self.is_type(&expr) => {
                 self.aliases.extend(names.into_iter().map(|(name, _)| name));
             }
-            Item::Constant(names, expr) => {
-                let value = self.value(expr, false)?;
-                let named =
-                    names.into_iter().filter_map(|(name, at)| Some((name, at, value.clone()?)));
-                self.program.constants.extend(named);
-            }
-            Item::Constants(names, expr) => {
-                let values = self.value(expr, false)?.unwrap_or_default();
-                let named = names.into_iter().zip(values.items().unwrap_or_default());
-                self.program
-                    .constants
-                    .extend(named.map(|((name, at), value)| (name, at, value.clone())));
-            }
+            Item::Constant(names, expr) => self.constant(names, expr)?,
+            Item::Constants(names, expr) => self.unpacked_constants(names, expr)?,
         }
         Ok(())
     }
 
-    /// Evaluates what stands at the top level; `None` if a name in it has no meaning.
-    fn value(&mut self, mut expr: Expr, is_default: bool) -> Outcome<Option<Value>> {
+    /// Evaluates a default, or the like, which can't change and so has no aliases.
+    fn value(&mut self, expr: Expr) -> Outcome<Option<Value>> {
+        Ok(self.evaluate(expr, true)?.map(|(value, _)| value))
+    }
+
+    /// Evaluates what stands at the top level; `None` if a name in it has no meaning. Its aliases are
+    /// those that it has as the next constant.
+    fn evaluate(
+        &mut self,
+        mut expr: Expr,
+        is_default: bool,
+    ) -> Outcome<Option<(Value, Vec<Alias>)>> {
         let failures = self.failures;
         self.slots = 0;
         self.called.clear();
@@ -233,7 +234,7 @@ impl Resolver<'_> {
 
     fn defaults(&mut self, function: &mut Function) {
         for default in &mut function.defaults {
-            let outcome = match self.value(default.take(), true) {
+            let outcome = match self.value(default.take()) {
                 Ok(Some(value)) if value.can_change() => fail(
                     default.at,
                     "All calls share a default, so it must not be able to change. Use `None`, and make the value in the function.",

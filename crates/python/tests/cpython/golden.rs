@@ -3,7 +3,8 @@
 //!
 //! A record is a line `==== origin classes ending`, a program, a line `>>>>`, and what it printed.
 //! The ending is `ran`, `failed`, or, for a syntax error, `invalid`. Running a program means to call
-//! `main(node)` and then `again(node, request, request)`, where they exist.
+//! `main(node)` and then `again(node, request, request)`, where they exist, and then each
+//! function `then_…(node)` in turn. The node crashes before each `then_restart…`.
 
 use python::{Call, Mistake, NoHost, Node, Program, Value};
 
@@ -12,7 +13,7 @@ pub const GOLDEN: &str = include_str!("golden.txt");
 
 /// How many of them end in which way. Refusing more than these is a loss.
 pub const GOLDEN_COUNTS: Counts =
-    Counts { same: 2349, refused: 137, both_refuse: 1693, different: 0 };
+    Counts { same: 2694, refused: 126, both_refuse: 1671, different: 0 };
 
 /// A program, and what CPython made of it.
 pub struct Case<'a> {
@@ -84,8 +85,14 @@ impl Case<'_> {
 
 fn run(program: &Program, printed: &mut String) -> Result<(), Mistake> {
     let (mut node, requests) = (Node::new(1, 3), [1, 2].map(Value::Request));
-    for (name, positional) in [("main", &requests[..0]), ("again", &requests)] {
-        let Some(function) = program.functions().position(|own| own.name == name) else { continue };
+    let functions = Vec::from_iter(program.functions().map(|own| own.name.as_str()));
+    let later = functions.iter().copied().filter(|name| name.starts_with("then_"));
+    for name in ["main", "again"].into_iter().chain(later) {
+        let Some(function) = functions.iter().position(|own| *own == name) else { continue };
+        if name.starts_with("then_restart") {
+            node.crash();
+        }
+        let positional = if name == "again" { &requests[..] } else { &[] };
         let call = Call { positional, is_traced: true, ..Call::of(function) };
         let ran = program.call(call, Some(&mut node), &mut NoHost);
         printed.extend(ran.printed.iter().flat_map(|line| [line, "\n"]));

@@ -46,6 +46,15 @@ fn a_snippet_is_refused_only_if_it_says_so() {
 }
 
 #[test]
+fn no_program_with_many_handlers_is_refused() {
+    let all = Vec::from_iter(cases(GOLDEN).filter(|case| case.header.starts_with("handlers")));
+    assert!(all.len() >= 300);
+    for case in all {
+        assert!(!matches!(case.verdict(), Verdict::Refused(_)), "{}", case.source);
+    }
+}
+
+#[test]
 fn no_program_of_a_further_file_differs() {
     let Ok(path) = std::env::var("FAULTLINE_PROGRAMS") else { return };
     let file = std::fs::read_to_string(path).unwrap();

@@ -349,7 +349,7 @@ fn language(task: &Task) -> Markup {
          It does what CPython does, or it tells you why not. Integers have 64 bits, and state lives in `node`, not in globals.\n\n\
          You can import the usual parts of `bisect`, `collections`, `copy`, `dataclasses`, `enum`, `heapq`, `math`, and `typing`. \
          In place of `hashlib`, `time`, and `random`, use `hash`, `now`, and `choose`. A handler is never interrupted, so it needs no locks.\n\n\
-         Two things differ. Sets and dicts iterate in sorted order. And state is copied between handlers, so two attributes never share a list or an object. The check tells you where that happens.\n\n\
+         A message is a copy, and a set iterates in sorted order.\n\n\
          Built in: {}.\n\n\
          {} Each item of a list, and each field of an item, counts as a value. Once faults have ended, progress may take as long as they lasted, plus 10 s of the run's time, plus 2 s for each node beyond three.\n\n\
          In the editor, Ctrl+Enter checks (on a Mac, Command+Enter too), Ctrl+Space completes, and Tab indents. To leave it by keyboard, press Escape and then Tab.",

@@ -12,7 +12,6 @@
 
 mod cost;
 mod dice;
-mod dict_order;
 mod faults;
 mod leader;
 mod meter;
@@ -38,12 +37,12 @@ pub(crate) use verdict::count;
 pub use verdict::{Failure, Pass, Search, Verdict};
 
 /// The version of the check. It rises when scripts that passed may fail.
-pub const VERSION: u8 = 3;
+pub const VERSION: u8 = 4;
 /// The nodes of the cluster on which medals are won.
 pub(crate) const LARGE: u16 = 25;
 /// More threads than this would find hardly a part to do.
 const THREADS_MAX: usize = 64;
-const STATES: u64 = 300_000;
+const STATES: u64 = 400_000;
 
 /// The version of this task's check. It rises with [`VERSION`], and with the revision of its file.
 pub fn version(task: &Task) -> u8 {

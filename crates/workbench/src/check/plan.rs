@@ -9,8 +9,7 @@ use super::player::{Flawed, Subject};
 use super::rounds::{COPYING, READING, STYLES, Style};
 use super::temper::{HASTY, LINGERING, MIXED, SPLIT, Temper, UNAWARE};
 use super::verdict::{Failure, Search};
-use super::{dict_order, reigns, rounds, searches, written};
-use crate::copies::Copies;
+use super::{reigns, rounds, searches, written};
 use crate::run::SEED;
 use crate::{Script, Task};
 use engine::check::adversary::{self, Adversary};
@@ -155,7 +154,6 @@ pub fn parts(task: &Task, laps: u8) -> Vec<(Kind, u8)> {
 pub struct Finding {
     pub(super) part: usize,
     pub(super) found: Found,
-    pub(super) copies: Copies,
 }
 
 impl Finding {
@@ -217,7 +215,7 @@ impl Checker {
         Checker { subject, parts, shrinks: true }
     }
 
-    /// One that leaves runs as long as they were found, and gives no hint. The same parts fail, and sooner.
+    /// One that leaves runs as long as they were found. The same parts fail, and sooner.
     pub fn without_shrinking(script: &Script) -> Self {
         Checker { shrinks: false, ..Checker::new(script) }
     }
@@ -256,12 +254,7 @@ impl Checker {
             Some((Kind::Promises, _)) => Ok(Found::Nothing(0, true)),
             None => Err(self.refused("The check has no such part.")),
         };
-        let found = found.unwrap_or_else(|mut failure| {
-            failure.dict_line =
-                self.shrinks.then(|| dict_order::blamed(script, &failure)).flatten();
-            Found::Failure(failure)
-        });
-        Finding { part, found, copies: script.take_copies() }
+        Finding { part, found: found.unwrap_or_else(Found::Failure) }
     }
 
     /// The engine refuses a query only if there is a mistake in a task's declaration.

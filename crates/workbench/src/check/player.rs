@@ -250,17 +250,8 @@ impl<'a> Player<'a> {
         world.names().put(&mut says);
         let place = script::mistake(world).map(|(_, mistake)| (mistake.at.line, mistake.at.column));
         let is_invariant = world.algorithm().invariants().iter().any(|one| one.name == promise);
-        let (run, dict_line) =
-            (Run { fails_us: Some(world.now_us()), ..self.run }, script::dict_order(world));
-        let failure = Failure {
-            promise: promise.to_owned(),
-            says,
-            place,
-            run,
-            is_shortest: false,
-            dict_line,
-            copies: Vec::new(),
-        };
+        let run = Run { fails_us: Some(world.now_us()), ..self.run };
+        let failure = Failure { promise: promise.to_owned(), says, place, run, is_shortest: false };
         Some(Flawed {
             failure,
             is_invariant,

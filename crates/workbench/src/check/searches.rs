@@ -78,8 +78,6 @@ pub fn failure(
         place: script::mistake(&world).map(|(_, mistake)| (mistake.at.line, mistake.at.column)),
         run: Run { fails_us, ..Run::new(world.nodes(), SEED, script.task().network(), journal) },
         is_shortest,
-        dict_line: script::dict_order(&world),
-        copies: Vec::new(),
     })
 }
 

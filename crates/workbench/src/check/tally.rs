@@ -2,9 +2,8 @@
 
 use super::faults::Course;
 use super::plan::{self, Finding, Kind, LAPS};
-use super::{Failure, Pass, Progress, Verdict};
+use super::{Pass, Progress, Verdict};
 use crate::Task;
-use crate::copies::Copies;
 use engine::sim::sorted::sort_by_key;
 
 /// The account of a check. Its verdict is that of the first part, in a fixed order, that finds a
@@ -55,17 +54,14 @@ impl Tally {
         *slot = Some(finding);
 
         let mut pass = self.empty.clone();
-        let mut copies = Copies::default();
         for ((kind, _), finding) in self.parts.iter().zip(&self.found) {
             let finding = finding.as_ref()?;
-            copies.merge(&finding.copies);
             if let Some(failure) = finding.failure() {
-                let copies = copies.into_notes();
-                return Some(Verdict::Failed(Failure { copies, ..failure.clone() }));
+                return Some(Verdict::Failed(failure.clone()));
             }
             pass.add(*kind, &finding.found);
         }
-        Some(Verdict::Passed(Pass { copies: copies.into_notes(), ..pass }))
+        Some(Verdict::Passed(pass))
     }
 
     /// How far the check is.

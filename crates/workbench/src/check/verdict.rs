@@ -32,11 +32,6 @@ pub struct Failure {
     pub run: Run,
     /// Whether a search has shown that no run with its clients and faults is shorter.
     pub is_shortest: bool,
-    /// A line in which the run goes through a dict, if it keeps the promise with another order there.
-    pub dict_line: Option<u32>,
-    /// See [`Verdict::copies`].
-    #[serde(default)]
-    pub(super) copies: Vec<String>,
 }
 
 /// What was tried in vain.
@@ -52,7 +47,6 @@ pub struct Pass {
     /// Rounds in which one node reached one group.
     pub rounds: u64,
     /// Runs in which leaders took turns.
-    #[serde(default)]
     pub successions: u64,
     /// Whether a limit or an error ended a run with faults on the medals' cluster.
     pub(super) is_large_unjudged: bool,
@@ -69,14 +63,9 @@ pub struct Pass {
     /// For broadcast: how it fares in a large, slow cluster.
     pub spread: Option<Spread>,
     /// Whether scripts can read the time, so that there were only timed runs.
-    #[serde(default)]
     pub has_clock: bool,
     /// Whether the task's workload has written all runs.
-    #[serde(default)]
     pub is_written: bool,
-    /// See [`Verdict::copies`].
-    #[serde(default)]
-    pub(super) copies: Vec<String>,
 }
 
 /// An exhaustive search that found nothing.
@@ -105,29 +94,10 @@ pub fn count(number: u64, noun: &str) -> String {
     format!("{digits} {noun}{ending}")
 }
 
-impl Verdict {
-    /// Notes on changeable values that handlers left in two places, in any run of the check. Those
-    /// became copies, so the script may do something else in Python than what was judged.
-    pub fn copies(&self) -> &[String] {
-        match self {
-            Verdict::Passed(pass) => &pass.copies,
-            Verdict::Failed(failure) => &failure.copies,
-        }
-    }
-}
-
 impl Failure {
     pub(super) fn without_run(script: &Script, why: &str) -> Self {
         let (promise, says) = ("can-be-checked".to_owned(), why.to_owned());
-        Failure {
-            promise,
-            says,
-            place: None,
-            run: script.example(),
-            is_shortest: false,
-            dict_line: None,
-            copies: Vec::new(),
-        }
+        Failure { promise, says, place: None, run: script.example(), is_shortest: false }
     }
 
     pub(super) fn of_task(script: &Script, says: &str) -> Self {
@@ -161,16 +131,6 @@ impl Failure {
     /// Whether the run stops at a mistake of the task's file, which says nothing about the script.
     pub fn is_of_task(&self) -> bool {
         self.promise == NO_TASK_ERROR
-    }
-
-    /// What else may explain it.
-    pub fn hint(&self) -> Option<String> {
-        let says = |line| {
-            format!(
-                "Line {line} goes through a dict. Here that is in the order of its keys, not the order in which they were added. With another order, this run does not break the promise."
-            )
-        };
-        self.dict_line.filter(|_| !self.is_of_task()).map(says)
     }
 
     /// "“No id twice” is broken."

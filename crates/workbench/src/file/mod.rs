@@ -14,14 +14,10 @@ use crate::{Mistake, Task};
 use python::Program;
 use std::sync::Mutex;
 
-/// The first three of the [`shipped_files`].
-pub const FILES: [(&str, &str); 3] = [
+const SHIPPED: [(&str, &str); 8] = [
     ("raft-log", include_str!("../../tasks/raft-log/task.py")),
     ("kv-store", include_str!("../../tasks/kv-store/task.py")),
     ("dns-race", include_str!("../../tasks/dns-race/task.py")),
-];
-
-const TOOLS: [(&str, &str); 5] = [
     ("token-bucket", include_str!("../../tasks/token-bucket/task.py")),
     ("circuit-breaker", include_str!("../../tasks/circuit-breaker/task.py")),
     ("bloom-filter", include_str!("../../tasks/bloom-filter/task.py")),
@@ -40,7 +36,7 @@ const EARLIER: [(&str, &str); 5] = [
 
 /// The task files that ship, by the names under which commands know them.
 pub fn shipped_files() -> impl Iterator<Item = (&'static str, &'static str)> {
-    FILES.into_iter().chain(TOOLS)
+    SHIPPED.into_iter()
 }
 
 /// What a task's file has beside the [`Task`] itself.

@@ -16,6 +16,8 @@ pub struct Announced(Rc<Vec<Rc<Entry>>>);
 #[derive(PartialEq, Debug)]
 struct Entry {
     announcement: Announcement,
+    /// With sorted dicts, so that it is equal to what Python finds equal.
+    compared: Announcement,
     /// As a promise sees it: a dict of its name, its node, and its arguments.
     record: Value,
 }
@@ -40,12 +42,14 @@ impl Announced {
     }
 
     pub fn add(&mut self, task: &Task, node: u16, announcement: Announcement) {
-        if self.0.iter().all(|known| known.announcement != announcement) {
+        let compared =
+            (announcement.0, announcement.1.iter().map(Value::with_sorted_dicts).collect());
+        if self.0.iter().all(|known| known.compared != compared) {
             let (name, parameters) = &task.announcements()[usize::from(announcement.0)];
             let own = [("name", Value::text(name)), ("node", Value::Int(node.into()))];
             let arguments = parameters.iter().copied().zip(announcement.1.iter().cloned());
             let record = Value::record(arguments.chain(own));
-            Rc::make_mut(&mut self.0).push(Rc::new(Entry { announcement, record }));
+            Rc::make_mut(&mut self.0).push(Rc::new(Entry { announcement, compared, record }));
         }
     }
 

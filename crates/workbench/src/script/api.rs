@@ -206,7 +206,12 @@ impl Api<'_> {
         {
             return Err(format!("In this task, node {node} may not refuse a request."));
         }
-        self.wishes.answers.push((id, answer.map(Value::without_tuple_names)));
+        let answer = answer.map(Value::without_tuple_names);
+        // A promise in Python can go through a dict. One in Rust only compares, which ignores order.
+        let task = self.loaded.task;
+        let keeps_order = task.file.is_some() || task.is_blank();
+        let answer = if keeps_order { answer } else { answer.map(|own| own.with_sorted_dicts()) };
+        self.wishes.answers.push((id, answer));
         Ok(())
     }
 

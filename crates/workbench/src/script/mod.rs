@@ -16,7 +16,6 @@ mod show;
 mod state_table;
 mod witnessed;
 
-use crate::copies::Copies;
 use crate::task::Judge;
 use crate::{Mistake, Run, Task};
 pub use api::{API, Function};
@@ -27,10 +26,9 @@ use handlers::Handlers;
 pub use node::{Change, Handled, handled};
 pub use observer::owed;
 pub(crate) use observer::{
-    allowed, dict_order, is_too_large, judge_history, message_hash, mistake, nodes, reads, records,
-    results,
+    allowed, is_too_large, judge_history, message_hash, mistake, nodes, reads, records, results,
 };
-use python::{Program, Reordering, Value};
+use python::{Program, Value};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError, Weak};
@@ -62,8 +60,6 @@ struct Loaded {
     attributes: Vec<&'static str>,
     /// The engine's answers are numbers. Any other answer is kept here, under its hash.
     answers: Mutex<BTreeMap<i64, Value>>,
-    /// What its handlers have left in two places, since a check last took that.
-    copies: Mutex<Copies>,
     /// The fuel that all its runs have used.
     fuel: AtomicU64,
     /// The calls of handlers in all its runs, and the fuel of their own work.
@@ -79,7 +75,6 @@ struct Handle {
     kinds: &'static [MessageKind],
     liveness: &'static [Liveness],
     judging: Judging,
-    reordering: Option<Reordering>,
 }
 
 impl Script {
@@ -107,7 +102,6 @@ impl Script {
             handlers,
             attributes,
             answers,
-            copies: Mutex::default(),
             fuel,
             calls,
             work,
@@ -119,7 +113,6 @@ impl Script {
             kinds,
             liveness,
             judging: Judging::AfterEachStep,
-            reordering: None,
         };
         Ok(Script { loaded, handle: Box::leak(Box::new(handle)) })
     }
@@ -164,24 +157,9 @@ impl Script {
         Box::leak(Box::new(Handle { liveness: &[], ..self.handle.clone() }))
     }
 
-    /// The same algorithm with dicts in another order.
-    pub(crate) fn reordered(&self, reordering: Reordering) -> &'static dyn Algorithm {
-        Box::leak(Box::new(Handle { reordering: Some(reordering), ..self.handle.clone() }))
-    }
-
-    /// No line of its source has a higher number.
-    pub(crate) fn lines(&self) -> u32 {
-        self.loaded.source.split(['\n', '\r']).count() as u32
-    }
-
     /// Frees the answers of its runs, all of which must have ended.
     pub(crate) fn forget_answers(&self) {
         locked(&self.loaded.answers).clear();
-    }
-
-    /// What its handlers have left in two places since the last time.
-    pub(crate) fn take_copies(&self) -> Copies {
-        std::mem::take(&mut locked(&self.loaded.copies))
     }
 
     /// The calls of handlers in all its runs so far, and the fuel of their own work.

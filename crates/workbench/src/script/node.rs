@@ -2,16 +2,16 @@
 
 use super::announced::{self, Announced};
 use super::api::{self, Api, Message, Wishes};
-use super::{Handle, Loaded, locked, show};
+use super::{Handle, Loaded, show};
 use crate::history::label;
 use crate::limits::{
     ANNOUNCED_CELLS_MAX, BATCH_CELLS_MAX, CALL_FUEL, FUEL_GAIN_MAX, FUEL_PER_MS, RUN_FUEL_MAX,
     SEND_FUEL,
 };
-use crate::task::{Due, IN_ORDER};
+use crate::task::Due;
 use engine::sim::erased::{Effects, Input};
 use engine::sim::{Argument, ArgumentKind, CommandCall, CommandId, NodeId, Outcome, World};
-use python::{At, Call, Mistake, Node, Ran, Reordering, Store, Value};
+use python::{At, Call, Mistake, Node, Ran, Value};
 use std::cell::OnceCell;
 use std::fmt;
 use std::hash::{Hash, Hasher};
@@ -35,8 +35,6 @@ pub struct Notes {
     fuel: u64,
     /// Whether its error is that of a limit on amounts.
     pub is_too_large: bool,
-    /// Where it first went through a dict in an order that may have shown.
-    pub dict_order: Option<At>,
     /// Its last step, in a recorded run.
     handled: Option<Rc<Handled>>,
     /// The attribute that it changed last, in a recorded run.
@@ -104,7 +102,6 @@ impl State {
             handle: handle.clone(),
             fuel: 0,
             is_too_large: false,
-            dict_order: None,
             handled: None,
             latest: None,
             read: OnceCell::new(),
@@ -113,7 +110,9 @@ impl State {
     }
 
     pub fn crash(&mut self) {
-        (self.node.memory, self.notes.handled, self.notes.latest) = (Store::default(), None, None);
+        self.node.crash();
+        self.notes.handled = None;
+        self.notes.latest = None;
     }
 
     /// Runs the handlers for an input.
@@ -228,14 +227,8 @@ impl State {
         let Step { loaded, effects, handled, fuel_max, clock_ms, batch } = step;
         let call = Call { is_traced: effects.is_listening(), ..call };
         let choose = &mut |among| effects.choose(among);
-        let (ran, mut wishes) = match self.notes.handle.reordering {
-            Some(reordering) => {
-                loaded.call_both_ways(&mut self.node, call, *clock_ms, choose, reordering)
-            }
-            None => loaded.call(&mut self.node, call, *clock_ms, choose, Reordering::default()),
-        };
+        let (ran, mut wishes) = loaded.call(&mut self.node, call, *clock_ms, choose);
         self.notes.fuel += cost(&ran, &wishes);
-        self.notes.dict_order = self.notes.dict_order.or(ran.dict_order);
         self.notes.is_too_large =
             ran.is_too_large || wishes.is_too_large || self.notes.fuel > *fuel_max;
         let signature = || loaded.program.functions().nth(call.function);
@@ -321,8 +314,7 @@ impl State {
             let id = CommandId { client: u16::MAX, k: 0 };
             let given = [api::request(self.node.id, id)];
             let call = Call { positional: &given, ..Call::of(loaded.handlers.requests[request]) };
-            let (_, wishes) =
-                loaded.call(&mut self.node.clone(), call, 0, &mut |_| 0, Reordering::default());
+            let (_, wishes) = loaded.call(&mut self.node.clone(), call, 0, &mut |_| 0);
             wishes.answers.into_iter().find(|(answered, _)| *answered == id)?.1
         };
         self.notes.read.get_or_init(ask).clone()
@@ -373,7 +365,6 @@ impl Loaded {
         call: Call<'_>,
         clock_ms: i64,
         choose: &mut dyn FnMut(u32) -> u32,
-        reordering: Reordering,
     ) -> (Ran, Wishes) {
         let mut api = Api {
             loaded: self,
@@ -384,42 +375,10 @@ impl Loaded {
             ways: 1,
             wishes: Wishes::default(),
         };
-        let ran = self.program.call_reordered(call, Some(node), &mut api, reordering);
+        let ran = self.program.call(call, Some(node), &mut api);
         self.spend(cost(&ran, &api.wishes));
         self.count_calls(1, ran.fuel);
-        ran.sharings.iter().for_each(|sharing| locked(&self.copies).note(sharing));
         (ran, api.wishes)
-    }
-
-    /// A call with dicts in another order. Messages that the usual order sends too keep their places,
-    /// unless links are in order: a run names them by their places, and any may overtake another.
-    fn call_both_ways(
-        &self,
-        node: &mut Node,
-        call: Call<'_>,
-        clock_ms: i64,
-        choose: &mut dyn FnMut(u32) -> u32,
-        reordering: Reordering,
-    ) -> (Ran, Wishes) {
-        let mut chosen = Vec::new();
-        let mut record = |among| {
-            let number = choose(among);
-            chosen.push(number);
-            number
-        };
-        let (_, usual) =
-            self.call(&mut node.clone(), call, clock_ms, &mut record, Reordering::default());
-
-        let mut chosen = chosen.into_iter();
-        let mut repeat = |among: u32| chosen.next().unwrap_or(0) % among;
-        let (ran, mut wishes) = self.call(node, call, clock_ms, &mut repeat, reordering);
-
-        let is_same = wishes.sends.len() == usual.sends.len()
-            && wishes.sends.iter().all(|send| usual.sends.contains(send));
-        if is_same && !self.task.assumes(IN_ORDER.name) {
-            wishes.sends = usual.sends;
-        }
-        (ran, wishes)
     }
 
     fn grant(&self, Wishes { sends, timers, answers, .. }: Wishes, effects: &mut Effects) {

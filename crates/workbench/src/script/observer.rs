@@ -72,11 +72,6 @@ pub fn mistake(world: &World) -> Option<(u16, &Mistake)> {
     states(world).find_map(|state| Some((state.node.id, state.mistake.as_deref()?)))
 }
 
-/// The first line in which a node has gone through a dict in an order that may have shown.
-pub fn dict_order(world: &World) -> Option<u32> {
-    states(world).filter_map(|state| state.notes.dict_order).map(|at| at.line).min()
-}
-
 /// Whether a limit on amounts has stopped a node.
 pub fn is_too_large(world: &World) -> bool {
     states(world).any(|state| state.mistake.is_some() && state.notes.is_too_large)
@@ -237,7 +232,7 @@ pub fn records(history: &[Exchange<'_>], has_places: bool) -> Value {
                 .zip(values)
                 .filter_map(|(key, value)| value.map(|value| (key.clone(), value))),
         );
-        Value::Dict(entries.into())
+        Value::Dict(entries.into_iter().collect())
     };
     Value::List(history.iter().map(record).collect())
 }

@@ -122,7 +122,7 @@ fn numbered(log: &Value) -> Option<Vec<(i64, &Value)>> {
 
 /// A node that has no entry there is only behind.
 fn differ(entries: &Values<'_>) -> bool {
-    let mut present = entries.iter().flatten();
+    let mut present = entries.iter().flatten().map(|entry| entry.with_sorted_dicts());
     let first = present.next();
     present.any(|entry| Some(entry) != first)
 }

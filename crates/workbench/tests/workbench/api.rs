@@ -46,21 +46,6 @@ fn all_calls_that_do_not_fit_are_told_at_once() {
 }
 
 #[test]
-fn a_failure_mentions_the_order_of_a_dict_only_if_another_order_keeps_the_promise() {
-    let line = |body| failure(task("unique-ids"), &doing(body)).dict_line;
-    assert_eq!(line("print(list({2: 0, 1: 0}))"), None);
-    assert_eq!(line("assert sum(key > 1 for key in {2: 0, 1: 0}) == 0"), None);
-    assert_eq!(line("for key in {2: 0, 1: 0}: send(0, 'ping', number=key)"), None);
-    assert_eq!(
-        line("node.keys = list({2: 0, 1: 0})\n    assert list({2: 0, 1: 0})[0] == 2"),
-        Some(3)
-    );
-
-    let found = failure(task("unique-ids"), &doing("assert list({2: 0, 3: 0, 1: 0})[0] == 2"));
-    assert!(found.hint().unwrap().starts_with("Line 2 goes through a dict."));
-}
-
-#[test]
 fn a_limit_or_a_wrong_call_is_a_counterexample_at_its_line() {
     for (body, says) in [
         ("send(3, 'ping', number=1)", "a number from 0 to 2, not 3"),

@@ -4,13 +4,14 @@ use crate::grades::assert_plays;
 use crate::parallel::all;
 use crate::{failure, has_fewer_seeds, here, pass, wrong_scripts};
 use std::fs;
-use workbench::{FILES, Task};
+use workbench::Task;
 
+const NAMES: [&str; 3] = ["raft-log", "kv-store", "dns-race"];
 /// The wrong solutions that take the longest to catch. With fewer seeds they are left out.
 const LATE: [&str; 2] = ["figure-8.py", "vote-in-memory.py"];
 
-fn tasks() -> [(&'static str, &'static Task); FILES.len()] {
-    FILES.map(|(name, source)| (name, Task::from_file(source).unwrap()))
+fn tasks() -> [(&'static str, &'static Task); NAMES.len()] {
+    NAMES.map(|name| (name, Task::shipped(name).unwrap()))
 }
 
 #[test]
@@ -28,7 +29,7 @@ fn the_solutions_pass_and_the_starters_fail() {
 #[test]
 #[ignore = "slow: checks whole scripts"]
 fn the_second_solutions_pass() {
-    all(&tasks()[..if has_fewer_seeds() { 1 } else { FILES.len() }], |(name, task)| {
+    all(&tasks()[..if has_fewer_seeds() { 1 } else { NAMES.len() }], |(name, task)| {
         pass(task, &fs::read_to_string(here(&format!("tasks/{name}/other.py"))).unwrap());
     });
 }

@@ -5,7 +5,7 @@
 
 mod adversary;
 mod api;
-mod copies;
+mod cpython;
 mod everyday;
 mod files;
 mod grades;
@@ -59,13 +59,10 @@ fn grade(task: &'static Task, source: &str) -> Verdict {
     Check::new(&script(task, source)).finish()
 }
 
-/// What a right script is told, which has no note on copies. With fewer seeds, that is by the first lap of the check.
+/// What a right script is told. With fewer seeds, that is by the first lap of the check.
 fn pass(task: &'static Task, source: &str) -> Pass {
     match Check::of_laps(&script(task, source), if has_fewer_seeds() { 1 } else { LAPS }).finish() {
-        Verdict::Passed(pass) => {
-            assert_eq!(Verdict::Passed(pass.clone()).copies(), [""; 0], "{source}");
-            pass
-        }
+        Verdict::Passed(pass) => pass,
         Verdict::Failed(failure) => panic!("{}: {}\n{source}", task.id, failure.says),
     }
 }

@@ -4,11 +4,11 @@ use crate::grades::{assert_plays, example};
 use crate::parallel::all;
 use crate::{failure, has_fewer_seeds, script};
 use workbench::check::Checker;
-use workbench::{Check, FILES, Task, Verdict};
+use workbench::{Check, Task, Verdict};
 
 fn task_of(script: &str) -> &'static Task {
     let name = if script == "raft-read-index" { "kv-store" } else { "raft-log" };
-    Task::from_file(FILES.iter().find(|(own, _)| *own == name).unwrap().1).unwrap()
+    Task::shipped(name).unwrap()
 }
 
 fn changed(name: &str, old: &str, new: &str) -> String {
@@ -19,7 +19,7 @@ fn changed(name: &str, old: &str, new: &str) -> String {
 
 #[test]
 #[ignore = "slow: checks whole scripts"]
-fn bugs_that_need_leaders_to_take_turns_are_caught_and_no_dict_is_blamed() {
+fn bugs_that_need_leaders_to_take_turns_are_caught() {
     let bugs = [
         // A confirmation from before a read counts for it.
         ("raft-read-index", "number >= needed", "True"),
@@ -38,7 +38,6 @@ fn bugs_that_need_leaders_to_take_turns_are_caught_and_no_dict_is_blamed() {
             found.says
         );
         assert!(found.run.journal.len() <= 80, "{name}: {}", found.run.journal.len());
-        assert_eq!(found.hint(), None);
         assert_plays(task_of(name), &source, &found);
     });
 }

@@ -26,7 +26,6 @@ fn both_solutions_pass_and_so_does_the_lesson_s_listing() {
         for source in [task.solution, &read(name, "other.py"), &read(name, "listing.py")] {
             let verdict = grade(task, source);
             assert!(matches!(verdict, Verdict::Passed(_)), "{verdict:?}\n{source}");
-            assert_eq!(verdict.copies(), [""; 0], "{source}");
         }
     });
 }

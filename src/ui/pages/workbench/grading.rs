@@ -78,10 +78,8 @@ pub fn load(script: &gradebook::Script) -> Result<&'static Task, Mark> {
 
 /// The grade for a verdict.
 pub fn mark(task: &Task, source: &str, verdict: &Verdict) -> Mark {
-    let copies: String = verdict.copies().iter().map(|says| format!(" {says}")).collect();
     let Verdict::Failed(failure) = verdict else {
-        let mut mark =
-            Outcome::Credit.because(format!("The script was checked, and passes.{copies}"));
+        let mut mark = Outcome::Credit.because("The script was checked, and passes.");
         if same::script(source) == same::script(task.solution) {
             mark.flags.push(same::AS_SOLUTION.to_owned());
         }
@@ -93,7 +91,7 @@ pub fn mark(task: &Task, source: &str, verdict: &Verdict) -> Mark {
         Outcome::Failed
     };
     let run = (!failure.is_undecided()).then(|| failure.run.clone());
-    let says = format!("{} {}{copies}", failure.headline(), failure.says);
+    let says = format!("{} {}", failure.headline(), failure.says);
     opening(outcome.because(says), task, source, run)
 }
 

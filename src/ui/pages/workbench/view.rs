@@ -145,28 +145,18 @@ fn verdict(bench: &Bench, editor: &Editor, tell: &Callback<Input>) -> Html {
         },
         Checking::Done(verdict, _) => match &**verdict {
             Verdict::Failed(failure) if failure.is_undecided() => html! {
-                <div data-state="undecided"><p><b>{ failure.headline() }</b>{ " " }{ with_code(&failure.says) }</p>{ copies(verdict) }</div>
+                <div data-state="undecided"><p><b>{ failure.headline() }</b>{ " " }{ with_code(&failure.says) }</p></div>
             },
-            Verdict::Failed(failure) => failed(failure, copies(verdict), editor, tell),
-            Verdict::Passed(pass) => passed(bench, pass, copies(verdict)),
+            Verdict::Failed(failure) => failed(failure, editor, tell),
+            Verdict::Passed(pass) => passed(bench, pass),
         },
     }
 }
 
-/// Where the script may do something else in Python than what was judged.
-fn copies(verdict: &Verdict) -> Html {
-    let note = |says: &String| {
-        html! { <p class="bench-copies"><strong>{ "Note: " }</strong>{ with_code(says) }</p> }
-    };
-    verdict.copies().iter().map(note).collect()
-}
-
-fn failed(failure: &Failure, copies: Html, editor: &Editor, tell: &Callback<Input>) -> Html {
+fn failed(failure: &Failure, editor: &Editor, tell: &Callback<Input>) -> Html {
     html! {
         <div data-state="failed">
             <p><b>{ icon("#i-warn") }{ failure.headline() }</b>{ " " }{ with_code(&failure.says) }</p>
-            { copies }
-            if let Some(hint) = failure.hint() { <p><small>{ hint }</small></p> }
             <p>
                 { button("link-btn", "Play this run again", tell, || Input::ShowFailure) }
                 if let Some(place) = failure.place { { " · " }{ line_button(editor, place) } }
@@ -176,7 +166,7 @@ fn failed(failure: &Failure, copies: Html, editor: &Editor, tell: &Callback<Inpu
     }
 }
 
-fn passed(bench: &Bench, pass: &Pass, copies: Html) -> Html {
+fn passed(bench: &Bench, pass: &Pass) -> Html {
     let is_own = |link: &Element| link.get_attribute("data-task").as_deref() == Some(bench.task.id);
     let next = page::all(".bench-tasks a").into_iter().skip_while(|link| !is_own(link)).nth(1);
     html! {
@@ -185,7 +175,6 @@ fn passed(bench: &Bench, pass: &Pass, copies: Html) -> Html {
                 <b>{ icon("#i-check") }{ "Passed." }</b>
                 if let Some(next) = next { { " " }<a href={next.get_attribute("href")}>{ "Next: " }{ next.get_attribute("data-title").unwrap_or_default() }</a> }
             </p>
-            { copies }
             <ul>
                 { for pass.sentences().map(|sentence| html! { <li>{ sentence }</li> }) }
                 if pass.has_cost() { <li>{ pass.cost_sentence() }</li> }

@@ -4,6 +4,7 @@ use crate::machine::Machine;
 use crate::machine::calls::{ANY_NAME, Arguments, Builtin};
 use crate::machine::heap::{Live, Table, View};
 use crate::mistake::Outcome;
+use crate::syntax::Exception;
 
 pub static METHODS: &[Builtin] = &[
     Builtin::new("get", 1..=2, |m, a| Ok(look_up(m, a)?.unwrap_or_else(|| *a.get(1)))).reading(),
@@ -11,6 +12,7 @@ pub static METHODS: &[Builtin] = &[
     Builtin::new("keys", 0..=0, |_, a| Ok(Live::View(View::Keys, a.own()))).reading(),
     Builtin::new("values", 0..=0, |_, a| Ok(Live::View(View::Values, a.own()))).reading(),
     Builtin::new("pop", 1..=2, pop),
+    Builtin::new("popitem", 0..=0, popitem),
     Builtin::new("setdefault", 1..=2, setdefault),
     Builtin::new("update", 0..=1, update).with(&[ANY_NAME]),
     Builtin::new("clear", 0..=0, super::set::clear),
@@ -23,13 +25,10 @@ impl Machine<'_> {
     pub(in crate::machine) fn put_all(&mut self, dict: usize, source: &Live) -> Outcome<()> {
         let pairs =
             if let Live::Dict(at) = source { &Live::View(View::Items, *at) } else { source };
-        let dict_order = self.dict_order;
         self.each(pairs, &mut |m, pair| {
             let pair = m.unpack(&pair, 2)?;
             m.set_item(&Live::Dict(dict), &pair[0], pair[1])
-        })?;
-        self.dict_order = dict_order;
-        Ok(())
+        })
     }
 
     pub(in crate::machine) fn put_named(
@@ -60,6 +59,16 @@ fn pop(m: &mut Machine<'_>, a: &Arguments<'_>) -> Outcome<Live> {
         (None, Some(default)) => Ok(*default),
         _ => m.take_item(a.receiver(), a.get(0)),
     }
+}
+
+/// Removes the newest entry.
+fn popitem(m: &mut Machine<'_>, a: &Arguments<'_>) -> Outcome<Live> {
+    let table = &m.heap.tables[a.own()];
+    let Some(last) = table.entries.len().checked_sub(1) else {
+        return m.raise(Exception::KEY, "This dict is empty.");
+    };
+    let (key, value) = m.remove_at(a.own(), table.order.place(last))?;
+    m.thaw(&key).and_then(|key| m.tuple(vec![key, value]))
 }
 
 fn setdefault(m: &mut Machine<'_>, a: &Arguments<'_>) -> Outcome<Live> {

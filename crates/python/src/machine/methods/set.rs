@@ -32,7 +32,11 @@ pub static METHODS: &[Builtin] = &[
 
 impl Machine<'_> {
     fn add(&mut self, set: usize, item: &Live) -> Outcome<()> {
-        self.key(item).and_then(|key| self.insert(set, key, Live::None))
+        let key = self.key(item)?;
+        match self.find(set, &key) {
+            Ok(_) => Ok(()),
+            Err(place) => self.insert_at(set, place, (key, Live::None)),
+        }
     }
 
     pub(in crate::machine) fn add_all(&mut self, set: usize, iterable: &Live) -> Outcome<()> {
