@@ -58,7 +58,44 @@ fn a_failure_is_told_step_by_step_and_its_link_tells_it_again() {
         assert_eq!(matches!(told.1, Some(Verdict::Broken(_))), !is_stuck, "{told:?}");
         let mut reader = bench(task);
         reader.handle(Input::Address(sender.link()));
+        assert_eq!(reader.notice, None);
         assert_eq!(ending(&mut playground(&mut reader)), told);
+    }
+}
+
+#[test]
+fn a_link_whose_run_no_longer_fails_says_so_and_tells_no_failure() {
+    // Its script keeps one dict in `node` and on the disk, of which that version made two.
+    let fragment = include_str!("../../crates/workbench/tests/golden/link-of-language-3.txt");
+    let mut reader = bench("unique-ids");
+    reader.handle(Input::Address(fragment.to_owned()));
+    assert!(reader.notice.as_ref().unwrap().contains("but it doesn't today"));
+    assert!(!reader.external.scenario.journal.is_empty());
+    assert!(playground(&mut reader).session().story().is_none());
+}
+
+/// Another script under the same run stands for a corrected language.
+#[test]
+fn a_link_whose_run_goes_differently_says_so() {
+    let answering =
+        |id| format!("def request_generate(node, request):\n    reply(request, {id})\n");
+    let mut sender = bench("unique-ids");
+    sender.handle(Input::Edited(answering(7)));
+    check(&mut sender);
+    ending(&mut playground(&mut sender));
+    let failing = link::decode(&sender.link()).unwrap().run.unwrap();
+    let mut plain = failing.clone();
+    plain.fails_us = None;
+
+    for run in [failing, plain] {
+        for (id, differs) in [(7, false), (8, true)] {
+            let mut reader = bench("unique-ids");
+            let fragment = link::encode(reader.task, &answering(id), Some(run.clone()));
+            reader.handle(Input::Address(fragment));
+            let stage = playground(&mut reader);
+            let notice = reader.notice.as_deref().or(stage.notice());
+            assert_eq!(notice.is_some(), differs, "{notice:?} {run:?}");
+        }
     }
 }
 

@@ -35,16 +35,13 @@ readerTest('the starter fails with a run, and the repaired script passes and is 
   assert.equal(await page.locator('.task-passed:visible').count(), 1);
 });
 
-readerTest.slow('a pass and a failure both tell of a list that became two', async (page) => {
-  const shares = '\ndef on_start(node):\n    node.a = node.b = []\n';
-  await openTask(page, 'unique-ids');
-  for (const [source, state] of [[SOLUTION, 'passed'], [SOLUTION.replace('node.id', '0'), 'failed']]) {
-    await write(page, source + shares);
-    await eventually('no verdict stands', async () => (await verdict(page).locator('.bench-copies').count()) === 0);
-    assert.equal(await check(page), state);
-    assert.match(await verdict(page).locator('.bench-copies').textContent(), /one list in both node\.a and node\.b\./);
-  }
+readerTest.slow('a link whose run no longer fails says so, and its script passes', async (page) => {
+  const fragment = await shipped('../tests/golden/link-of-language-3.txt');
+  await page.goto(`workbench/unique-ids/${fragment.trim()}`);
+  await live(page);
+  await page.getByRole('alert').filter({ hasText: /broke a promise when the link was made/ }).waitFor();
   await assertAccessible(page);
+  assert.equal(await check(page), 'passed');
 });
 
 readerTest.slow('by keyboard: completion, a mistake in place, the check, and the way out of the editor', async (page) => {

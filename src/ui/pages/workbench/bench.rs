@@ -310,8 +310,11 @@ impl Bench {
         };
         self.open(link.source.replace("\r\n", "\n").replace('\r', "\n"));
         (self.is_visiting, self.visited) = (true, None);
-        match link.run.filter(|_| self.mistakes.is_empty()).map(|run| self.staged.shared(&run)) {
-            Some(Ok(external)) => self.host(external),
+        match link.run.filter(|_| self.mistakes.is_empty()).map(|run| self.staged.linked(&run)) {
+            Some(Ok((external, notice))) => {
+                self.host(external);
+                self.notice = notice.map(str::to_owned);
+            }
             Some(Err(why)) => {
                 self.notice = Some(format!("The run of this link can't be played. {why}"))
             }

@@ -10,6 +10,7 @@ use crate::sim::{ExhibitKind, Params, World};
 use crate::topics::{Entry, Topic};
 use presenter::action::Tab;
 use presenter::controller::ExternalRun;
+use presenter::controller::story::EVENTS_MAX;
 use workbench::check::exhaustive_query;
 use workbench::{Run, Script};
 
@@ -20,6 +21,8 @@ const EXAMPLE: (&str, &str) =
 const SHARED: (&str, &str) =
     ("A run from a link", "Press Play to continue, or rewind to see what led up to this.");
 const FAILING: (&str, &str) = ("A run that breaks it", "");
+const NO_LONGER_FAILS: &str = "This run broke a promise when the link was made, but it doesn't today. The workbench has been corrected since. Press Check for a new verdict.";
+const FAILS_OTHERWISE: &str = "This run still breaks a promise, but it doesn't go as it did when the link was made. The workbench has been corrected since.";
 
 /// A script and its topic.
 #[derive(Clone)]
@@ -113,6 +116,20 @@ impl Staged {
         Ok(ExternalRun { causes, promise, ..external })
     }
 
+    /// The run of a link, and a sentence if it no longer goes as it did. Of a run that has not failed,
+    /// the playground says that.
+    pub fn linked(&self, run: &Run) -> Result<(ExternalRun, Option<&'static str>), String> {
+        let external = self.shared(run)?;
+        Ok(match run.fails_us.and_then(|fails_us| change(&external.scenario, run, fails_us)) {
+            Some(Change::Holds) => {
+                let plain = Run::new(run.nodes, run.seed, run.network, run.journal.clone());
+                (self.hosting(&plain, SHARED), Some(NO_LONGER_FAILS))
+            }
+            Some(Change::FailsOtherwise) => (external, Some(FAILS_OTHERWISE)),
+            None => (external, None),
+        })
+    }
+
     /// The reader's run with this script, or the example if that does not fit it.
     pub fn again(&self, run: &Run) -> ExternalRun {
         let external = self.hosting(run, ("Your run", EXAMPLE.1));
@@ -139,6 +156,33 @@ impl Staged {
         views.algorithms.push(view);
         (lesson, views)
     }
+}
+
+/// What has become of a run that once broke a promise.
+enum Change {
+    Holds,
+    FailsOtherwise,
+}
+
+/// `None` if nothing shows a change, or if the run is too long to be told.
+fn change(scenario: &Scenario, run: &Run, fails_us: u64) -> Option<Change> {
+    let mut timeline = scenario.timeline().ok()?;
+    if !timeline.play_to(fails_us, EVENTS_MAX as u32).ok()? {
+        return None;
+    }
+    if !timeline.promises().iter().any(|promise| why::failing(promise).is_some()) {
+        return Some(Change::Holds);
+    }
+
+    let has_skipped = timeline.skipped() > 0;
+    let mut has_other_events = false;
+    if run.fingerprint.is_some() && run.at.time_us <= fails_us {
+        timeline.seek_at(run.at).ok()?;
+        let moment = Bookmark { at: run.at, fingerprint: run.fingerprint };
+        has_other_events =
+            Scenario { moment, ..scenario.clone() }.goes_differently(timeline.clock());
+    }
+    (has_skipped || has_other_events).then_some(Change::FailsOtherwise)
 }
 
 /// A scenario as a run of a script.

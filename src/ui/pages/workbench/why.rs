@@ -53,7 +53,8 @@ fn leading(timeline: &Timeline, mut changing: Vec<u64>) -> Vec<u64> {
     steps
 }
 
-fn failing(state: &PromiseState) -> Option<Promise> {
+/// The promise in words, if it does not hold.
+pub fn failing(state: &PromiseState) -> Option<Promise> {
     let so_far = match state.standing {
         Standing::Broken(_) => "holds",
         Standing::Stuck { why: None } => "is not overdue",
