@@ -4,7 +4,7 @@ use crate::kit::{Played, ask, entry, partition, pause, resume, run};
 use faultline::check::schedule::Shape;
 use faultline::lessons::source::read_lesson;
 use faultline::topics::TOPICS;
-use judge::format::{Format, read, write};
+use judge::format::{Format, Options, read_with, write};
 use judge::{Budget, History, Model, Verdict};
 use std::path::Path;
 
@@ -39,7 +39,8 @@ fn every_export_reads_back_in_every_format_with_the_same_verdict() {
             )
         };
         for format in Format::ALL {
-            let parsed = read(&write(&history, *format));
+            let parsed =
+                read_with(&write(&history, *format), &Options::default(), &mut |_| {}).parsed;
             assert_eq!(parsed.error, None, "{id}, {format:?}");
             assert_eq!(summary(&parsed.history), summary(&history), "{id}, {format:?}");
         }

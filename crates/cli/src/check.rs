@@ -129,11 +129,11 @@ impl Job<'_> {
             let mut options = self.options.clone();
             options.order = Some(order);
             let reading = input::parse(&bytes, &options, self.output)?;
+            let mut terms = reading.terms.clone();
+            let own = terms.take_own_order();
             let verdicts = self.required(&reading, logged)?.into_iter().map(|promise| {
                 let mut budget = Budget::new(self.steps()).with_progress(&mut on_progress);
-                let verdict =
-                    promise.check(&reading.parsed.history, &OwnOrder::default(), &mut budget);
-                reading.terms.qualify(verdict)
+                terms.qualify(promise.check(&reading.parsed.history, &own, &mut budget))
             });
             let worst = verdicts.max_by_key(Status::of);
             Ok((reading, worst))
@@ -144,6 +144,10 @@ impl Job<'_> {
         let OrderComparison { says, differs, .. } =
             OrderComparison::new(&by_lines, by_times.as_ref());
         reading.parsed.notes.push(says.clone());
+        if differs {
+            reading.terms.doubt.get_or_insert_with(|| says.clone());
+            reading.terms.suspect(&says);
+        }
         Ok((reading, differs.then_some(Verdict::Undecided(says))))
     }
 
@@ -216,7 +220,7 @@ impl Job<'_> {
         };
         let mut on_verdict = |model, verdict: &Verdict| match verdict {
             _ if !searched.contains(&model) => {}
-            Verdict::Undecided(says) if !self.arguments.all => {
+            Verdict::Undecided(says) if !self.arguments.all && !reading.terms.is_to_blame(says) => {
                 let says = format!("{says} --all searches longer.");
                 tell(Promise::Model(model), &Verdict::Undecided(says));
             }

@@ -4,9 +4,10 @@ use crate::Status;
 use crate::arguments::Convert;
 use crate::input::{self, Unreadable};
 use crate::output::Output;
-use judge::format::{self, Reading};
+use judge::format::{self, Reading, Terms};
+use judge::{Budget, History, OwnOrder};
 
-const SEQUENCED: &str = "Several processes return and call again at the same time. To keep each \
+pub const SEQUENCED: &str = "Several processes return and call again at the same time. To keep each \
     in its own order, they are written one after another, so the result may violate a real-time \
     model that the table satisfies.";
 
@@ -18,10 +19,17 @@ pub fn run(arguments: &Convert, output: &Output) -> Status {
             return Status::Unreadable;
         }
     };
-    let sequenced = reading.terms.take_own_order().sequenced(&reading.parsed.history);
+    let own = reading.terms.take_own_order();
+    let sequenced = own.sequenced(&reading.parsed.history);
+    if sequenced.is_some() {
+        reading.terms.suspect(SEQUENCED);
+    }
+    let violated = violated_anyway(&reading.parsed.history, &reading.terms, &own);
     let history = sequenced.as_ref().unwrap_or(&reading.parsed.history);
-    let mut export = format::export(history, reading.terms.workload, arguments.to);
-    export.warnings.extend(sequenced.map(|_| SEQUENCED.to_owned()));
+    let mut export = format::export(history, &reading.terms, &violated, arguments.to);
+    if sequenced.is_some() && !export.warnings.iter().any(|says| says.contains(SEQUENCED)) {
+        export.warnings.push(SEQUENCED.to_owned());
+    }
     reading.parsed.notes.iter().for_each(|note| output.warn(&format!("note: {note}")));
     export.warnings.iter().for_each(|warning| output.warn(&format!("warning: {warning}")));
     match &arguments.output {
@@ -34,6 +42,23 @@ pub fn run(arguments: &Convert, output: &Output) -> Status {
         }
     }
     Status::Satisfied
+}
+
+/// The promises that a quick check finds violated in every reading of a file that leaves a doubt.
+pub fn violated_anyway(history: &History, terms: &Terms, own: &OwnOrder) -> Vec<&'static str> {
+    if terms.suspicion().is_none() {
+        return Vec::new();
+    }
+    let mut verdicts = Vec::new();
+    if !terms.models(history).is_empty() {
+        let report = own.report(history, &mut Budget::default());
+        verdicts.extend(report.verdicts.into_iter().map(|(model, found)| (model.name(), found)));
+    }
+    for workload in terms.workloads(history) {
+        verdicts.push((workload.name(), own.check_workload(history, workload)));
+    }
+    verdicts.retain(|(_, verdict)| Status::of(verdict) == Status::Violated);
+    verdicts.into_iter().map(|(name, _)| name).collect()
 }
 
 fn read(arguments: &Convert, output: &Output) -> Result<Reading, Unreadable> {

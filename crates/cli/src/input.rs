@@ -1,6 +1,7 @@
 //! Finds and reads the files that the command line names.
 
 use crate::output::Output;
+use judge::format::encoding::NOT_TEXT;
 use judge::format::{self, Options, Reading, file};
 use std::fs::{self, File};
 use std::io::{self, Read};
@@ -127,6 +128,6 @@ pub fn text(path: &Path, bytes_max: usize) -> Result<String, Unreadable> {
         return Err(too_large().into());
     }
     let decoded = format::encoding::decode(&plain)
-        .ok_or_else(|| "This file is not text. If it is an archive, unpack it first.".to_owned())?;
+        .ok_or_else(|| format!("{NOT_TEXT} If it is an archive, unpack it first."))?;
     Ok(decoded.text.into_owned())
 }

@@ -45,7 +45,7 @@ impl Printer for Json<'_> {
                 let edges = violation.cycle.iter().map(|edge| edge.says.as_str());
                 let steps = violation.steps.iter().map(|step| step.says.as_str());
                 let operation = |index: &usize| {
-                    let words = text::operation(&parsed.history, *index);
+                    let words = text::operation(self.reading, *index);
                     json!({ "line": parsed.lines[*index], "says": words })
                 };
                 object["says"] = json!(violation.says);

@@ -1,5 +1,7 @@
 //! The address that opens a verdict in the judge's page.
 
+use crate::Status;
+use crate::convert::{SEQUENCED, violated_anyway};
 use crate::promise::Promise;
 use judge::format::{self, Format, Reading};
 use judge::{Budget, OwnOrder, Verdict};
@@ -34,9 +36,21 @@ pub fn address(
         _ => None,
     };
     let history = excerpt.as_ref().unwrap_or(whole);
-    let workload =
-        if let Promise::Workload(one) = promise { Some(one) } else { reading.terms.workload };
-    let text = format::export(history, workload, Format::Faultline).text;
+    let mut terms = reading.terms.clone();
+    if let Promise::Workload(workload) = promise {
+        terms.workload = Some(workload);
+    }
+    if sequenced.is_some() {
+        terms.suspect(SEQUENCED);
+    }
+    let is_violated = Status::of(verdict) == Status::Violated;
+    let mut violated = if is_violated {
+        violated_anyway(&reading.parsed.history, &terms, own)
+    } else {
+        Vec::new()
+    };
+    violated.extend(Some(promise.name()).filter(|name| is_violated && !violated.contains(name)));
+    let text = format::export(history, &terms, &violated, Format::Faultline).text;
     let page = format!("{}/judge/", site.trim_end_matches('/').trim_end_matches("/judge"));
     if text.len() > TEXT_BYTES_MAX {
         return Err(format!("This history is too long for a link. Drop the file on {page}"));

@@ -6,7 +6,7 @@ use crate::promise::Promise;
 use crate::{Status, input};
 use judge::format::{Format, Reading};
 use judge::workloads::Workload;
-use judge::{Action, DataType, History, Model, Value, Verdict, Violation};
+use judge::{Action, DataType, Model, Value, Verdict, Violation};
 use std::path::Path;
 
 /// The most steps, and the most operations, that one violation lists. `--json` has them all.
@@ -21,6 +21,8 @@ pub struct Text<'a> {
     /// Verdicts that arrived meanwhile.
     waiting: Vec<(Promise, Verdict)>,
     explained: Vec<(Promise, Violation)>,
+    /// What has been said about the file itself, so that each is said once.
+    doubts: Vec<String>,
 }
 
 pub fn word(verdict: &Verdict) -> &'static str {
@@ -33,7 +35,15 @@ pub fn word(verdict: &Verdict) -> &'static str {
 }
 
 /// An operation, with the number by which an explanation calls a transaction.
-pub fn operation(history: &History, index: usize) -> String {
+pub fn operation(reading: &Reading, index: usize) -> String {
+    let history = &reading.parsed.history;
+    let operation = &history.operations[index];
+    if let Some(label) = reading.terms.workload.and_then(|workload| workload.label_of(operation)) {
+        return format!(
+            "{}: {label}",
+            judge::escape_marks(history.process_name(operation.process))
+        );
+    }
     let number = history.data_type.is_transactional().then(|| format!(" (T{})", index + 1));
     history.words(index) + &number.unwrap_or_default()
 }
@@ -50,13 +60,28 @@ impl<'a> Text<'a> {
             reading.format_label()
         ));
         reading.parsed.notes.iter().for_each(|note| output.line(&format!("note: {note}")));
-        Text { file, reading, output, open: None, waiting: Vec::new(), explained: Vec::new() }
+        let doubts = reading.parsed.notes.clone();
+        Text {
+            file,
+            reading,
+            output,
+            open: None,
+            waiting: Vec::new(),
+            explained: Vec::new(),
+            doubts,
+        }
     }
 
     fn explain(&mut self, promise: Promise, verdict: &Verdict) {
         let violation = match verdict {
             Verdict::Violated(violation) | Verdict::NotYet(violation) => violation,
-            Verdict::Undecided(says) if self.reading.parsed.notes.contains(says) => return,
+            Verdict::Undecided(says) if self.reading.terms.is_to_blame(says) => {
+                if !self.doubts.contains(says) {
+                    self.output.line(&format!("  {says}"));
+                    self.doubts.push(says.clone());
+                }
+                return;
+            }
             Verdict::Undecided(says) => return self.output.line(&format!("  {says}")),
             Verdict::Satisfied(witness) if matches!(promise, Promise::Workload(_)) => {
                 return self.output.line(&format!("  {}", witness.says));
@@ -73,7 +98,7 @@ impl<'a> Text<'a> {
         self.list(edges.chain(steps).map(|says| format!("- {says}")));
         let parsed = &self.reading.parsed;
         self.list(violation.operations.iter().map(|index| {
-            format!("line {}: {}", parsed.lines[*index], operation(&parsed.history, *index))
+            format!("line {}: {}", parsed.lines[*index], operation(self.reading, *index))
         }));
         if let Some(advice) = violation.advice(&parsed.history) {
             self.output.line(&format!("  {advice}"));
@@ -168,6 +193,8 @@ impl Printer for Text<'_> {
         let is_withheld = doubt.is_some_and(|says| self.reading.parsed.notes.contains(says));
         if status == Status::Undecided && is_withheld {
             self.output.line("No model can pass until the notes above are settled.");
+        } else if status == Status::Undecided && self.reading.terms.suspicion().is_some() {
+            self.output.line("A violation counts only if it does not depend on the notes above.");
         }
         match link {
             Some(Ok(address)) => self.output.line(&format!("link: {address}")),

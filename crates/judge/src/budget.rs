@@ -134,6 +134,14 @@ impl<'a> Budget<'a> {
         verdict
     }
 
+    /// Runs a check whose verdicts are not final, so that no listener hears them.
+    pub(crate) fn quietly<T>(&mut self, check: impl FnOnce(&mut Self) -> T) -> T {
+        let listeners = (self.on_violation.take(), self.on_verdict.take());
+        let result = check(self);
+        (self.on_violation, self.on_verdict) = listeners;
+        result
+    }
+
     /// Records that the current model is violated.
     pub(crate) fn refute(&mut self) {
         if self.is_aside {

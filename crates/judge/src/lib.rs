@@ -8,10 +8,11 @@
 //! ```
 //! use judge::{Budget, Model, Verdict};
 //!
-//! let parsed = judge::format::read("A: write x 1 @ 0..10\nB: read x 0 @ 20..30");
-//! let report = judge::check(&parsed.history, &mut Budget::default());
+//! let history = judge::format::lines::parse("A: write x 1 @ 0..10\nB: read x 0 @ 20..30")?;
+//! let report = judge::check(&history, &mut Budget::default());
 //! assert!(matches!(report.verdict(Model::Linearizable), Some(Verdict::Violated(_))));
 //! assert!(matches!(report.verdict(Model::Sequential), Some(Verdict::Satisfied(_))));
+//! # Ok::<(), judge::format::ParseError>(())
 //! ```
 
 mod advice;
@@ -24,11 +25,13 @@ mod data_type;
 pub mod format;
 mod graph;
 mod history;
+mod initial;
 mod interner;
 pub mod isolation;
 pub mod link;
 mod model;
 mod own_order;
+mod suspicion;
 mod text;
 mod verdict;
 pub mod workloads;

@@ -4,31 +4,41 @@
 //! No intervals say that. The history says less, since only one process keeps its order, so its
 //! violations are real. [`OwnOrder::sequenced`] says more, so its passes are real, and so is all
 //! that it says of models without real time. Between the two, a search gets both orders.
+//!
+//! A file may also have other readings, and a violation is put to each of them.
 
 use crate::agenda::{self, Checker};
 use crate::format::Ties;
 use crate::format::csv::Time;
 use crate::format::csv::ties::{Keep, assign_times};
+use crate::suspicion::{self, Change, Suspicion};
 use crate::workloads::Workload;
 use crate::{Budget, History, Model, Report, Verdict, consistency, isolation};
 
 /// The most operations, over all processes, that are checked one process at a time.
 const BY_PROCESS_OPERATIONS_MAX: usize = 20_000_000;
 
-/// The part of each process's own order that the times of a [`History`] cannot hold. It comes from
+/// Added to a violation that was found in every reading of its file.
+const IN_EVERY_READING: &str = " The file's other readings are violated too, though perhaps by \
+    other operations.";
+
+/// What a [`History`] cannot hold of its file: a part of each process's own order, and the other
+/// ways to read it. It comes from
 /// [`Terms::take_own_order`](crate::format::Terms::take_own_order), and its methods take the
-/// history that was read with it. Most files have no such part, and then these are the usual checks.
+/// history that was read with it. Most files have neither, and then these are the usual checks.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct OwnOrder {
     /// Each operation's times in the table.
     spans: Vec<[Time; 2]>,
     /// The processes whose order the history lacks somewhere.
     unordered: Vec<usize>,
+    pub(crate) suspicions: Vec<Suspicion>,
 }
 
 impl OwnOrder {
     pub(crate) fn new(spans: Vec<[Time; 2]>, unordered: Vec<usize>) -> Self {
-        if unordered.is_empty() { OwnOrder::default() } else { OwnOrder { spans, unordered } }
+        let spans = if unordered.is_empty() { Vec::new() } else { spans };
+        OwnOrder { spans, unordered, suspicions: Vec::new() }
     }
 
     /// Whether the history lacks some of the order.
@@ -44,6 +54,122 @@ impl OwnOrder {
 
     /// Like [`check`](crate::check).
     pub fn report(&self, history: &History, budget: &mut Budget<'_>) -> Report {
+        if self.suspicions.is_empty() {
+            return self.report_as_read(history, budget);
+        }
+        let mut report = budget.quietly(|budget| self.report_as_read(history, budget));
+        // Weaker models come last, and one that stays violated takes the stronger ones with it.
+        let mut confirmed: Vec<Model> = Vec::new();
+        let mut is_withheld = false;
+        for (model, verdict) in report.verdicts.iter_mut().rev() {
+            if !is_violation(verdict) {
+                continue;
+            }
+            let follows = confirmed.iter().any(|weaker| model.implies(*weaker));
+            *verdict = if follows {
+                self.confirmed(verdict.clone())
+            } else {
+                self.confirm_model(history, *model, verdict.clone(), budget)
+            };
+            confirmed.extend(matches!(verdict, Verdict::Violated(_)).then_some(*model));
+            is_withheld |= !is_violation(verdict);
+        }
+        if is_withheld {
+            report.keep_named_anomalies();
+        }
+        report.verdicts.iter().for_each(|(model, verdict)| budget.announce(*model, verdict));
+        report
+    }
+
+    /// Like [`Model::check`].
+    pub fn check(&self, history: &History, model: Model, budget: &mut Budget<'_>) -> Verdict {
+        if self.suspicions.is_empty() {
+            return self.check_as_read(history, model, budget);
+        }
+        let verdict = budget.quietly(|budget| self.check_as_read(history, model, budget));
+        let verdict = self.confirm_model(history, model, verdict, budget);
+        budget.announce(model, &verdict);
+        verdict
+    }
+
+    /// Like [`Workload::check`].
+    pub fn check_workload(&self, history: &History, workload: Workload) -> Verdict {
+        let mut check = |history: &History, own: &OwnOrder| {
+            own.by_process(history, &mut |history| workload.check(history))
+        };
+        self.confirm(history, workload.name(), check(history, self), &mut check)
+    }
+
+    fn confirm_model(
+        &self,
+        history: &History,
+        model: Model,
+        verdict: Verdict,
+        budget: &mut Budget<'_>,
+    ) -> Verdict {
+        self.confirm(history, model.name(), verdict, &mut |history, own| {
+            budget.quietly(|budget| own.check_as_read(history, model, budget))
+        })
+    }
+
+    /// Makes a violation of the promise with this name undecided, unless every reading has one.
+    fn confirm(
+        &self,
+        history: &History,
+        name: &str,
+        verdict: Verdict,
+        check: &mut dyn FnMut(&History, &OwnOrder) -> Verdict,
+    ) -> Verdict {
+        let Some(first) = self.suspicions.first().filter(|_| is_violation(&verdict)) else {
+            return verdict;
+        };
+        for Suspicion { says, change } in &self.suspicions {
+            if let Change::Unknown { violated } = change
+                && !violated.iter().any(|other| other == name)
+            {
+                return Verdict::Undecided(says.clone());
+            }
+        }
+        let Some(readings) = suspicion::readings(&self.suspicions) else {
+            return Verdict::Undecided(first.says.clone());
+        };
+        for reading in readings {
+            let (other, own) = self.read_otherwise(history, &reading);
+            if !is_violation(&check(&other, &own)) {
+                let mut causes: Vec<&str> =
+                    reading.iter().map(|cause| cause.says.as_str()).collect();
+                causes.dedup();
+                return Verdict::Undecided(causes.join(" "));
+            }
+        }
+        self.confirmed(verdict)
+    }
+
+    fn confirmed(&self, mut verdict: Verdict) -> Verdict {
+        let is_reading =
+            |suspicion: &Suspicion| !matches!(suspicion.change, Change::Unknown { .. });
+        if let Verdict::Violated(violation) | Verdict::NotYet(violation) = &mut verdict
+            && self.suspicions.iter().any(is_reading)
+        {
+            violation.says += IN_EVERY_READING;
+        }
+        verdict
+    }
+
+    fn read_otherwise(&self, history: &History, reading: &[&Suspicion]) -> (History, OwnOrder) {
+        let mut other = history.clone();
+        let mut own = OwnOrder::new(self.spans.clone(), self.unordered.clone());
+        for Suspicion { change, .. } in reading {
+            change.apply(&mut other);
+            if let Change::Times(spans, rule) = change {
+                let resolved = assign_times(&mut other.operations, spans, *rule, Keep::One);
+                own = OwnOrder::new(spans.clone(), resolved.unordered);
+            }
+        }
+        (other, own)
+    }
+
+    fn report_as_read(&self, history: &History, budget: &mut Budget<'_>) -> Report {
         let Some(sequenced) = self.sequenced(history) else { return crate::check(history, budget) };
         let mut report = Report::default();
         let (models, total) = (history.data_type.models(), history.operations.len());
@@ -56,19 +182,13 @@ impl OwnOrder {
         report
     }
 
-    /// Like [`Model::check`].
-    pub fn check(&self, history: &History, model: Model, budget: &mut Budget<'_>) -> Verdict {
+    fn check_as_read(&self, history: &History, model: Model, budget: &mut Budget<'_>) -> Verdict {
         let Some(sequenced) = self.sequenced(history) else { return model.check(history, budget) };
         let checker: Checker<'_> =
             &mut |_, model, budget| self.decide(history, &sequenced, model, budget);
         let verdict = agenda::decide_one(history, model, budget, checker);
         budget.announce(model, &verdict);
         verdict
-    }
-
-    /// Like [`Workload::check`].
-    pub fn check_workload(&self, history: &History, workload: Workload) -> Verdict {
-        self.by_process(history, &mut |history| workload.check(history))
     }
 
     fn arrange(&self, history: &History, keep: Keep) -> History {
@@ -152,6 +272,10 @@ impl OwnOrder {
             verdict => verdict,
         }
     }
+}
+
+fn is_violation(verdict: &Verdict) -> bool {
+    matches!(verdict, Verdict::Violated(_) | Verdict::NotYet(_))
 }
 
 /// Like [`Model::check`], without announcing the verdict.

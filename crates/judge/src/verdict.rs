@@ -18,6 +18,15 @@ impl Report {
         self.verdicts.iter().find(|(other, _)| *other == model).map(|(_, verdict)| verdict)
     }
 
+    /// Drops each anomaly that no violated model names, once verdicts have been withheld.
+    pub fn keep_named_anomalies(&mut self) {
+        self.anomalies.retain(|found| {
+            self.verdicts.iter().any(|(_, verdict)| {
+                matches!(verdict, Verdict::Violated(named) if named.anomaly == found.anomaly)
+            })
+        });
+    }
+
     /// The verdict for a model that follows from a stronger model being satisfied.
     pub(crate) fn implied(&self, model: Model) -> Option<Verdict> {
         let (stronger, _) = self.verdicts.iter().find(|(other, verdict)| {
@@ -48,7 +57,7 @@ pub enum Verdict {
     Satisfied(Witness),
     /// The model forbids the history.
     Violated(Violation),
-    /// Eventual consistency only: the reads have not converged, but they still may.
+    /// The model of eventual consistency only: the reads have not converged, but they still may.
     NotYet(Violation),
     /// The check has no answer. The sentence says why.
     Undecided(String),

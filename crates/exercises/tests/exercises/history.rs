@@ -122,8 +122,10 @@ fn check_run(_: &Instance, exercise: &Exercise) {
         let link =
             exercise.watch_at(step.place).unwrap().address.strip_prefix("judge/#h=").unwrap();
         let (text, model) = judge::link::decode(link).unwrap();
-        let verdict =
-            judge::consistency::allows(&judge::format::read(&text).history, model.unwrap());
+        let verdict = judge::consistency::allows(
+            &judge::format::lines::parse(&text).unwrap(),
+            model.unwrap(),
+        );
         assert_eq!(verdict, Some(step.place.option.is_some_and(|option| right.contains(&option))));
     }
 }

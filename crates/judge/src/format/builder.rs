@@ -1,18 +1,27 @@
 //! What the formats share: the header, names, verbs, and the guess at a data type.
 
 use super::context::Context;
+use super::extras::Extras;
 use super::reading::ORDER_OPEN;
 use super::success::is_refusal;
 use super::{BYTES_MAX, Format, Options, ParseError, Parsed, Reading, Terms, edn, expected};
 use crate::interner::Interner;
+use crate::suspicion::{Change, Suspicion};
 use crate::workloads::Workload;
-use crate::{Action, DataType, History, MicroOp, Operation, Outcome, OwnOrder, Value};
+use crate::{Action, DataType, History, MicroOp, Operation, Outcome, OwnOrder, Value, initial};
 use std::borrow::Cow;
 
 /// The key of operations that name none.
 pub const DEFAULT_KEY: &str = "x";
 /// Stands around a history that was copied from Markdown.
 pub const FENCE: &str = "```";
+/// The declarations by which an export keeps the doubts of its source.
+pub const DOUBT: &str = "doubt about passes";
+pub const SUSPICION: &str = "doubt about violations";
+pub const VIOLATED: &str = "violated anyway";
+const INHERITED: &str = "The file that this history was made from left a doubt. Settle it in that \
+    file, or remove the lines here that begin with “doubt about”.";
+const UNREAD: &str = "The file has a mistake, and what follows it could change any verdict.";
 pub const RETURNS_EARLY: &str = "the operation returns before it is called. Swap the two times.";
 
 /// Reads what follows the header. An error is about [`Builder::line`].
@@ -32,6 +41,15 @@ pub struct Builder<'a> {
     pub notes: Vec<String>,
     /// See [`Terms::doubt`].
     pub doubt: Option<String>,
+    /// What may undo a violation.
+    suspicions: Vec<Suspicion>,
+    /// The sentence that a [`SUSPICION`] declares, and the promises that [`VIOLATED`] exempts from it.
+    inherited: (Option<String>, Vec<String>),
+    pub extras: Extras,
+    /// The operations whose own answers suggest that they failed, with a sentence on the first.
+    refused: Option<(String, Vec<usize>)>,
+    /// Whether neither the file nor its format says what keys hold at first.
+    pub is_initial_open: bool,
     pub own_order: OwnOrder,
     /// The line from which times contradict the order of the events, unless an option chooses.
     pub disorder: Option<usize>,
@@ -74,6 +92,11 @@ impl Builder<'_> {
             setup_writes: 0,
             notes: Vec::new(),
             doubt: None,
+            suspicions: Vec::new(),
+            inherited: (None, Vec::new()),
+            extras: Extras::default(),
+            refused: None,
+            is_initial_open: false,
             disorder: None,
             is_unpaired: false,
             own_order: OwnOrder::default(),
@@ -135,8 +158,30 @@ impl Builder<'_> {
                 self.setup_writes = value.parse().map_err(|_| expected("a number", value))?;
                 Ok(true)
             }
+            name @ (DOUBT | SUSPICION) => {
+                self.inherit(name, value);
+                Ok(true)
+            }
+            VIOLATED => {
+                self.inherited.1 = value.split_whitespace().map(str::to_owned).collect();
+                Ok(true)
+            }
             name => self.declared.set(name, value),
         }
+    }
+
+    fn inherit(&mut self, name: &str, value: &str) {
+        let says = match edn::parse(value) {
+            Ok(Value::Text(says)) => says,
+            _ => value.to_owned(),
+        };
+        for note in [INHERITED, &says] {
+            if !self.notes.iter().any(|other| other == note) {
+                self.notes.push(note.to_owned());
+            }
+        }
+        let doubt = if name == DOUBT { &mut self.doubt } else { &mut self.inherited.0 };
+        doubt.get_or_insert(says);
     }
 
     /// An option as the caller chose it, or else as the file declares it.
@@ -212,8 +257,8 @@ impl Builder<'_> {
                 ));
             }
             let is_lock = matches!(verb, "acquire" | "lock" | "release" | "unlock");
-            if is_lock && is_ok && is_refusal(&value) && self.doubt.is_none() {
-                self.raise_doubt(format!(
+            if is_lock && is_ok && is_refusal(&value) {
+                self.doubt_success(format!(
                     "One {verb} counts as a success, but it answered {}. If it had no effect, \
                      make its outcome “fail”.",
                     value.brief()
@@ -246,22 +291,20 @@ impl Builder<'_> {
         Ok(())
     }
 
-    /// Starts registers at nil, as Jepsen does, unless an option says otherwise.
-    pub fn start_at_nil(&mut self) {
-        if self.option(|options| options.initial.clone()).is_some() {
-            return;
+    /// Starts keys at nil, as Jepsen does, unless an option says otherwise. Returns whether it did.
+    pub fn start_at_nil(&mut self) -> bool {
+        let is_open = self.option(|options| options.initial.clone()).is_none();
+        if is_open {
+            self.declared.initial = Some(Value::Nil);
         }
-        if self.workload().is_none()
+        is_open
+    }
+
+    /// Whether registers seem to start at 0.
+    pub fn starts_at_zero(&self) -> bool {
+        self.workload().is_none()
             && guess_type(&self.history).has_registers()
             && starts_at_zero(&self.history)
-        {
-            self.notes.push(
-                "Registers start empty, as in Jepsen, but 0 is read before it is written. If yours \
-                 start at 0, set the initial value to 0 (--initial 0)."
-                    .to_owned(),
-            );
-        }
-        self.declared.initial = Some(Value::Nil);
     }
 
     /// Fails if there is nothing to judge, and says so if there is too little.
@@ -288,21 +331,59 @@ impl Builder<'_> {
         self.doubt.get_or_insert(says);
     }
 
+    /// Notes a reason why the history must not pass, and why a violation may be false.
+    pub fn suspect(&mut self, says: String, change: Change) {
+        self.raise_doubt(says.clone());
+        self.suspicions.push(Suspicion { says, change });
+    }
+
+    /// Notes that the next operation may have failed, although its outcome is ok.
+    pub fn doubt_success(&mut self, says: String) {
+        let index = self.history.operations.len();
+        self.refused.get_or_insert((says, Vec::new())).1.push(index);
+    }
+
+    /// Collects what only the whole history shows. The guess at initial values comes after the keys
+    /// that it is applied to.
+    pub fn gather_suspicions(&mut self) {
+        if let Some((says, indices)) = self.refused.take() {
+            self.suspect(says, Change::Outcomes(indices));
+        }
+        self.suspicions.extend(std::mem::take(&mut self.extras).suspicions(&self.history));
+        if self.is_initial_open && self.workload().is_none_or(Workload::has_models) {
+            self.history.data_type = self.data_type();
+            let guesses = initial::suspicions(&self.history);
+            self.notes.extend(guesses.first().map(|guess| guess.says.clone()));
+            self.suspicions.extend(guesses);
+        }
+    }
+
+    fn declared_type(&self) -> Option<DataType> {
+        self.option(|options| options.data_type).or(self.workload().map(data_type_of))
+    }
+
+    fn data_type(&self) -> DataType {
+        self.declared_type().unwrap_or_else(|| guess_type(&self.history))
+    }
+
     fn finish(mut self, error: Option<ParseError>) -> Reading {
+        if let (Some(says), violated) = std::mem::take(&mut self.inherited) {
+            self.suspicions.push(Suspicion { says, change: Change::Unknown { violated } });
+        }
         let is_order_open = self.disorder.is_some();
         if let Some(line) = self.disorder {
-            self.raise_doubt(format!(
+            let says = format!(
                 "{ORDER_OPEN}, first on line {line}, and the verdict may depend on which counts. \
                  To choose, add the first line “; order: times” or “; order: lines” (--order)."
-            ));
+            );
+            self.suspect(says, Change::UNKNOWN);
         }
         let initial = self.option(|options| options.initial.clone());
-        let declared_type = self.option(|options| options.data_type);
+        let declared_type = self.declared_type();
+        let data_type = self.data_type();
         let workload = self.workload();
-        let declared_type = declared_type.or(workload.map(data_type_of));
         let Builder { format, is_json, mut history, mut lines, notes, doubt, own_order, .. } = self;
         history.initial = initial.unwrap_or(Value::Int(0));
-        let data_type = declared_type.unwrap_or_else(|| guess_type(&history));
         history.data_type = data_type;
         let mismatch = data_type.first_unsupported(&history).zip(data_type.mismatch(&history));
         let mismatch = mismatch.map(|(index, says)| {
@@ -314,15 +395,17 @@ impl Builder<'_> {
         let (is_type_declared, error) = (declared_type.is_some(), mismatch.or(error));
         let is_maelstroms = self.has_final_reads && data_type == DataType::Counter;
         let workload = workload.or(is_maelstroms.then_some(Workload::EventualCounter));
-        let unread = "Nothing is wrong before the file's mistake, but the rest was not checked.";
-        let doubt = error.as_ref().map(|_| unread.to_owned()).or(doubt);
+        let doubt = error.as_ref().map(|_| UNREAD.to_owned()).or(doubt);
+        if error.is_some() {
+            self.suspicions = vec![Suspicion { says: UNREAD.to_owned(), change: Change::UNKNOWN }];
+        }
         let parsed = Parsed { format, history, lines, is_type_declared, notes, error };
         Reading {
             parsed,
             is_json,
             is_order_open,
             is_unpaired: self.is_unpaired,
-            terms: Terms::new(workload, doubt, own_order, self.context),
+            terms: Terms::new(workload, doubt, own_order, self.suspicions, self.context),
         }
     }
 }
@@ -393,7 +476,7 @@ pub fn action(verb: &str, value: Value, is_ok: bool) -> Result<Action, String> {
     let result = |value| if is_ok { value } else { Value::Nil };
     Ok(match &*lowercase(verb) {
         "read" | "r" | "get" => Action::Read(result(value)),
-        "write" | "w" | "put" => Action::Write(value),
+        "write" | "w" | "put" | "set" => Action::Write(value),
         verb if is_delete(verb) => Action::Write(Value::Nil),
         "cas" => match value.elements() {
             [old, new] => Action::Cas(old.clone(), new.clone()),

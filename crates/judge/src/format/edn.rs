@@ -11,6 +11,8 @@ use crate::interner::fingerprint;
 
 /// Deeper nesting is an error rather than a stack overflow.
 pub const DEPTH_MAX: usize = 64;
+/// What is expected of a value that is deeper.
+pub const SHALLOWER: &str = "at most 64 levels of nesting";
 
 /// A value takes up to 32 times the memory of its text.
 const VALUE_BYTES_MAX: usize = 8 << 20;
@@ -101,7 +103,7 @@ impl<'a> Reader<'a> {
 
     pub fn value(&mut self) -> Result<Value, String> {
         if self.depth == DEPTH_MAX {
-            return Err(expected("at most 64 levels of nesting", self.rest));
+            return Err(expected(SHALLOWER, self.rest));
         }
         if self.depth == 0 {
             self.start = self.rest.len();

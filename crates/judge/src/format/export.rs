@@ -1,6 +1,7 @@
 //! A history written for another tool, and what that tool would make of it.
 
-use super::Format;
+use super::builder::{DOUBT, SUSPICION, VIOLATED};
+use super::{Format, Terms};
 use crate::workloads::Workload;
 use crate::{Action, DataType, History, Operation, Outcome, Value};
 
@@ -14,8 +15,10 @@ pub struct Export {
     pub warnings: Vec<String>,
 }
 
-/// Like [`write`](super::write), and declares the history's workload.
-pub fn export(history: &History, workload: Option<Workload>, format: Format) -> Export {
+/// Like [`write`](super::write), and declares the history's workload and the doubts about it.
+/// `violated` names the models and workloads that are known to be violated despite those.
+pub fn export(history: &History, terms: &Terms, violated: &[&str], format: Format) -> Export {
+    let workload = terms.workload;
     let prefix = match format {
         Format::Faultline => "",
         Format::Csv => "# ",
@@ -27,7 +30,15 @@ pub fn export(history: &History, workload: Option<Workload>, format: Format) -> 
         text.extend(total.map(|total| format!("{prefix}total: {total}\n")));
         text.extend(allows_negative.then(|| format!("{prefix}negative balances: allowed\n")));
     }
-    let warnings = match workload {
+    for (name, says) in [(DOUBT, terms.doubt.as_deref()), (SUSPICION, terms.suspicion())] {
+        let quoted = says.map(|says| Value::Text(says.to_owned()));
+        text.extend(quoted.map(|says| format!("{prefix}{name}: {says}\n")));
+    }
+    if terms.suspicion().is_some() && !violated.is_empty() {
+        text += &format!("{prefix}{VIOLATED}: {}\n", violated.join(" "));
+    }
+
+    let mut warnings = match workload {
         Some(workload) if prefix == "; " && !workload.has_models() => vec![format!(
             "The operations are written as reads and writes. Jepsen's {} checker would misread \
              them, so give it the original file.",
@@ -39,6 +50,9 @@ pub fn export(history: &History, workload: Option<Workload>, format: Format) -> 
         ],
         _ => warnings(history, format),
     };
+    if let Some(says) = terms.doubt.as_deref().or(terms.suspicion()).filter(|_| prefix == "; ") {
+        warnings.push(format!("Other checkers skip the comment that keeps this doubt: {says}"));
+    }
     Export { text: text + &super::write(history, format), warnings }
 }
 

@@ -2,10 +2,10 @@
 //! system, so the page and the command share it.
 
 use super::BYTES_MAX;
-use super::encoding::{Decoded, decode};
+use super::encoding::{self, Decoded, Decoder};
 use std::borrow::Cow;
 use std::collections::BTreeMap;
-use std::io::Read as _;
+use std::io::{self, Read as _};
 
 /// The files of a run that hold its history, the most exact first.
 pub const HISTORY_NAMES: [&str; 6] =
@@ -15,6 +15,8 @@ pub const HISTORY_NAMES: [&str; 6] =
 pub const GZIP_START: &[u8] = b"\x1f\x8b";
 /// The sentence for a gzip file that cannot be unpacked.
 pub const DAMAGED_GZIP: &str = "This gzip file is damaged or was cut short. Compress it again.";
+const NO_MEMORY: &str = "There is not enough memory to unpack this gzip file. Close other programs, \
+    or use a shorter file.";
 
 /// How files that are not text begin, what they are, and what to do instead.
 const SIGNATURES: [(&[u8], &str, &str); 6] = [
@@ -53,17 +55,27 @@ pub fn check_size_within(bytes: u64, bytes_max: usize) -> Result<(), String> {
 /// # Errors
 /// A sentence that says what the file is instead.
 pub fn unpack(bytes: &[u8]) -> Result<Decoded<'_>, String> {
-    unpack_within(bytes, BYTES_MAX)
+    unpack_with(bytes, BYTES_MAX, encoding::decode)
 }
 
-pub(super) fn unpack_within(bytes: &[u8], bytes_max: usize) -> Result<Decoded<'_>, String> {
-    let plain = gunzip(bytes, bytes_max)?;
+/// Like [`unpack`], with a limit of your own, and without linking the decoder.
+///
+/// # Errors
+/// The same.
+pub fn unpack_with(bytes: &[u8], bytes_max: usize, decode: Decoder) -> Result<Decoded<'_>, String> {
+    let plain = gunzip(bytes, bytes_max);
+    if matches!(plain, Err(NO_MEMORY)) {
+        // More memory would not help a file that is too large anyway.
+        let size = io::copy(&mut unpacker(bytes, bytes_max), &mut io::sink());
+        check_size_within(size.map_err(|_| DAMAGED_GZIP)?, bytes_max)?;
+    }
+    let plain = plain?;
     check_size_within(plain.len() as u64, bytes_max)?;
     match plain {
-        Cow::Borrowed(plain) => as_text(plain),
+        Cow::Borrowed(plain) => as_text(plain, decode),
         Cow::Owned(plain) => {
-            let Decoded { text, note } = as_text(&plain)?;
-            Ok(Decoded { text: text.into_owned().into(), note })
+            let Decoded { text, encoding, note } = as_text(&plain, decode)?;
+            Ok(Decoded { text: text.into_owned().into(), encoding, note })
         }
     }
 }
@@ -71,29 +83,31 @@ pub(super) fn unpack_within(bytes: &[u8], bytes_max: usize) -> Result<Decoded<'_
 /// The content of a gzip file, up to one byte more than `bytes_max`. Any other file stays as it is.
 ///
 /// # Errors
-/// [`DAMAGED_GZIP`].
+/// A sentence, if the file is damaged or memory runs out.
 pub fn gunzip(bytes: &[u8], bytes_max: usize) -> Result<Cow<'_, [u8]>, &'static str> {
     if !bytes.starts_with(GZIP_START) {
         return Ok(bytes.into());
     }
     let mut plain = Vec::new();
-    flate2::read::MultiGzDecoder::new(bytes)
-        .take((bytes_max as u64).saturating_add(1))
-        .read_to_end(&mut plain)
-        .map_err(|_| DAMAGED_GZIP)?;
-    Ok(plain.into())
+    match unpacker(bytes, bytes_max).read_to_end(&mut plain) {
+        Ok(_) => Ok(plain.into()),
+        Err(error) if error.kind() == io::ErrorKind::OutOfMemory => Err(NO_MEMORY),
+        Err(_) => Err(DAMAGED_GZIP),
+    }
 }
 
-fn as_text(bytes: &[u8]) -> Result<Decoded<'_>, String> {
+fn unpacker(bytes: &[u8], bytes_max: usize) -> impl io::Read {
+    flate2::read::MultiGzDecoder::new(bytes).take((bytes_max as u64).saturating_add(1))
+}
+
+fn as_text(bytes: &[u8], decode: Decoder) -> Result<Decoded<'_>, String> {
     if bytes.get(257..262) == Some(b"ustar") {
         return Err("This file is a tar archive. Unpack it, and use the folder.".to_owned());
     }
     match (decode(bytes), SIGNATURES.iter().find(|(start, ..)| bytes.starts_with(start))) {
         (Some(decoded), _) if decoded.note.is_none() => Ok(decoded),
         (_, Some((_, what, advice))) => Err(format!("This file is {what}. {advice}")),
-        (decoded, None) => decoded.ok_or_else(|| {
-            "This file is binary data, not text. Use a history in EDN, JSON, or CSV.".to_owned()
-        }),
+        (decoded, None) => decoded.ok_or_else(|| encoding::NOT_TEXT.to_owned()),
     }
 }
 

@@ -7,9 +7,10 @@ mod builder;
 mod catalog;
 mod context;
 pub(crate) mod csv;
-mod edn;
+pub(crate) mod edn;
 pub mod encoding;
 mod export;
+mod extras;
 pub mod file;
 mod harmless;
 mod jepsen;
@@ -66,17 +67,8 @@ impl std::fmt::Display for ParseError {
 
 impl std::error::Error for ParseError {}
 
-/// Reads a history in any format.
-pub fn read(text: &str) -> Parsed {
-    read_with_progress(text, &mut |_| {})
-}
-
-/// Like [`read`], and reports how much of the text has been read whenever that percentage grows.
-pub fn read_with_progress(text: &str, on_progress: &mut dyn FnMut(usize)) -> Parsed {
-    read_with(text, &Options::default(), on_progress).parsed
-}
-
-/// Like [`read_with_progress`], with options that override what the file declares.
+/// Reads a history in any format. The options override what the file declares. `on_progress` hears
+/// how much of the text has been read whenever that percentage grows.
 pub fn read_with(text: &str, options: &Options, on_progress: &mut dyn FnMut(usize)) -> Reading {
     let text = encoding::normalize(text);
     let mut reading = read_normalized(&text, options, on_progress);
@@ -101,6 +93,7 @@ fn read_normalized(text: &str, options: &Options, on_progress: &mut dyn FnMut(us
             Format::Csv => csv::read(builder, body),
             _ => jepsen::read(builder, body),
         }?;
+        builder.gather_suspicions();
         builder.require_evidence()
     })
 }
@@ -114,7 +107,8 @@ pub fn read_bytes(
     options: &Options,
     on_progress: &mut dyn FnMut(usize),
 ) -> Result<Reading, String> {
-    let decoded = file::unpack_within(bytes, options.bytes_max.unwrap_or(BYTES_MAX))?;
+    let bytes_max = options.bytes_max.unwrap_or(BYTES_MAX);
+    let decoded = file::unpack_with(bytes, bytes_max, encoding::decode)?;
     let mut reading = read_with(&decoded.text, options, on_progress);
     reading.parsed.notes.extend(decoded.note);
     Ok(reading)

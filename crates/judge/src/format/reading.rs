@@ -2,6 +2,7 @@
 
 use super::context::Context;
 use super::{Format, Parsed};
+use crate::suspicion::{Change, Suspicion};
 use crate::workloads::Workload;
 use crate::{Culprit, History, Model, OwnOrder, Verdict};
 use serde::{Deserialize, Serialize};
@@ -25,7 +26,7 @@ pub struct Reading {
     /// What the history is judged by.
     pub terms: Terms,
     /// Whether the events' times contradict the order of the lines, and no option chooses between
-    /// them. The history then follows the lines, and a pass is in doubt.
+    /// them. The history then follows the lines, and every verdict is in doubt.
     pub is_order_open: bool,
     /// Whether the events do not pair up in the order of the lines, which no option chose.
     pub(super) is_unpaired: bool,
@@ -50,6 +51,13 @@ pub struct Terms {
     pub workload: Option<Workload>,
     /// Why the history must not be shown as a pass, whatever a checker says.
     pub doubt: Option<String>,
+    /// Why a violation may be false, apart from the initial value.
+    suspicions: Vec<String>,
+    /// Why one may be false because the file declares no initial value.
+    open_initial: Option<String>,
+    /// Whether verdicts come from an [`OwnOrder`], which tries the file's other readings.
+    #[serde(skip)]
+    is_compared: bool,
     #[serde(skip)]
     own_order: OwnOrder,
     #[serde(skip)]
@@ -60,20 +68,27 @@ impl Terms {
     pub(super) fn new(
         workload: Option<Workload>,
         doubt: Option<String>,
-        own_order: OwnOrder,
+        mut own_order: OwnOrder,
+        all: Vec<Suspicion>,
         context: Context,
     ) -> Self {
         let doubt = doubt.or_else(|| own_order.is_needed().then(|| OWN_ORDER_LOST.to_owned()));
-        Terms { workload, doubt, own_order, context }
+        let (initial, others): (Vec<_>, Vec<_>) =
+            all.iter().partition(|suspicion| is_initial(suspicion));
+        let open_initial = initial.first().map(|suspicion| suspicion.says.clone());
+        let suspicions = others.iter().map(|suspicion| suspicion.says.clone()).collect();
+        own_order.suspicions = all;
+        Terms { workload, doubt, suspicions, open_initial, is_compared: false, own_order, context }
     }
 
-    /// Hands over the order that the history's times cannot hold, and ends the doubt that it raised.
-    /// From then on, check the history only through the result.
+    /// Hands over the order that the history's times cannot hold, and the file's other readings,
+    /// and ends the doubts that those answer. From then on, check the history only through the result.
     #[must_use]
     pub fn take_own_order(&mut self) -> OwnOrder {
         if self.own_order.is_needed() {
             self.doubt.take_if(|doubt| doubt == OWN_ORDER_LOST);
         }
+        self.is_compared |= !self.own_order.suspicions.is_empty();
         std::mem::take(&mut self.own_order)
     }
 
@@ -81,6 +96,36 @@ impl Terms {
     /// through an [`OrderComparison`](super::OrderComparison).
     pub fn expect_both_orders(&mut self) {
         self.doubt.take_if(|doubt| doubt.starts_with(ORDER_OPEN));
+        self.suspicions.retain(|says| !says.starts_with(ORDER_OPEN));
+        self.own_order.suspicions.retain(|suspicion| !suspicion.says.starts_with(ORDER_OPEN));
+    }
+
+    /// Whether a verdict may depend on an initial value that the file does not declare.
+    pub fn is_initial_open(&self) -> bool {
+        self.open_initial.is_some()
+    }
+
+    /// Ends that doubt, for a caller who sets [`History::initial`] before checking.
+    pub fn settle_initial(&mut self) {
+        self.open_initial = None;
+        self.own_order.suspicions.retain(|suspicion| !is_initial(suspicion));
+    }
+
+    /// Adds a reason why a violation may be false, for a caller who has changed the history.
+    pub fn suspect(&mut self, says: &str) {
+        self.suspicions.push(says.to_owned());
+        self.is_compared = false;
+    }
+
+    /// The first reason why a violation may be false.
+    pub fn suspicion(&self) -> Option<&str> {
+        self.suspicions.first().or(self.open_initial.as_ref()).map(String::as_str)
+    }
+
+    /// Whether an undecided verdict with these words is due to the file, so that no search helps.
+    pub fn is_to_blame(&self, says: &str) -> bool {
+        let mut doubts = self.doubt.iter().chain(&self.suspicions).chain(&self.open_initial);
+        doubts.any(|doubt| says.starts_with(doubt))
     }
 
     /// The workloads whose promises apply, the usual one first.
@@ -100,11 +145,17 @@ impl Terms {
         self.context.describe(history, line, culprit)
     }
 
-    /// The verdict to show for a checker's verdict: a pass that is in doubt is undecided.
+    /// The verdict to show for a checker's verdict: one that is in doubt is undecided.
     pub fn qualify(&self, verdict: Verdict) -> Verdict {
-        match (verdict, &self.doubt) {
-            (Verdict::Satisfied(_), Some(doubt)) => Verdict::Undecided(doubt.clone()),
-            (verdict, _) => verdict,
-        }
+        let doubt = match verdict {
+            Verdict::Satisfied(_) => self.doubt.as_deref(),
+            Verdict::Violated(_) | Verdict::NotYet(_) if !self.is_compared => self.suspicion(),
+            _ => None,
+        };
+        doubt.map_or(verdict, |says| Verdict::Undecided(says.to_owned()))
     }
+}
+
+fn is_initial(suspicion: &Suspicion) -> bool {
+    matches!(suspicion.change, Change::Initial(_))
 }

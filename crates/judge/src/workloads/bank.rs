@@ -1,7 +1,9 @@
 //! Transfers between accounts, which must neither create nor destroy money.
 
 use super::{Log, count, how_common, satisfied, untested};
-use crate::{Value, Verdict};
+use crate::format::edn;
+use crate::history::abbreviate;
+use crate::{Action, Operation, Value, Verdict, escape_marks};
 
 /// An account, and its balance if it has one.
 type Balance<'a> = (&'a Value, Option<i64>);
@@ -24,6 +26,36 @@ pub fn balances(result: &Value) -> Option<Vec<Balance<'_>>> {
     balances.collect()
 }
 
+/// `transfer 5 from 0 to 1`, or `read {0: 55, 1: 45}`. `None` if its value has another shape.
+pub fn label(operation: &Operation) -> Option<String> {
+    let label = match &operation.action {
+        Action::Read(_) if !operation.is_ok() => "read ?".to_owned(),
+        Action::Read(result) => {
+            let show = |(account, balance): Balance<'_>| {
+                format!("{}: {}", edn::name(account), balance.map_or(Value::Nil, Value::Int))
+            };
+            let accounts: Vec<String> = balances(result)?.into_iter().map(show).collect();
+            format!("read {{{}}}", accounts.join(", "))
+        }
+        action => {
+            let (fields, _) = action.value()?.elements().as_chunks();
+            let field = |name: &str| {
+                let [_, value] = fields.iter().find(|[other, _]| other.text() == name)?;
+                Some(edn::name(value))
+            };
+            format!("transfer {} from {} to {}", field("amount")?, field("from")?, field("to")?)
+        }
+    };
+    Some(abbreviate(&escape_marks(&label), 56))
+}
+
+/// A read with its process, in quotation marks.
+fn quote(log: &Log<'_>, read: usize) -> String {
+    let process = escape_marks(log.history.process_name(log.operation(read).process));
+    label(log.operation(read))
+        .map_or_else(|| log.quote(read), |label| format!("“{process}: {label}”"))
+}
+
 pub fn check(log: &Log<'_>, total: Option<i64>, allows_negative: bool) -> Verdict {
     let shown = |read: usize| log.operation(read).action.value().and_then(balances);
     let sum = |balances: &[Balance<'_>]| -> i128 {
@@ -43,8 +75,9 @@ pub fn check(log: &Log<'_>, total: Option<i64>, allows_negative: bool) -> Verdic
             return Some((format!("no balance for account {}", account.brief()), None));
         }
         if sum(&balances) != total {
-            let other = source
-                .map_or("the bank holds".to_owned(), |first| format!("{} shows", log.quote(first)));
+            let other = source.map_or("the bank holds".to_owned(), |first| {
+                format!("{} shows", quote(log, first))
+            });
             return Some((format!("a total of {}, but {other} {total}", sum(&balances)), source));
         }
         let (account, balance) =
@@ -55,7 +88,7 @@ pub fn check(log: &Log<'_>, total: Option<i64>, allows_negative: bool) -> Verdic
     let mut faults = log.results().filter_map(|read| Some((read, fault(read)?)));
     if let Some((read, (what, other))) = faults.next() {
         let common = how_common(1 + faults.count(), reads, "read");
-        let says = format!("{} shows {what}.{common}", log.quote(read));
+        let says = format!("{} shows {what}.{common}", quote(log, read));
         return Verdict::Violated(log.violation(&[read, other.unwrap_or(read)], says));
     }
     let assumed = if source.is_some() { " The total was taken from the first read." } else { "" };

@@ -8,7 +8,7 @@ use crate::{Operation, Outcome, Value, Verdict, Violation};
 const RANGES_MAX: usize = 1 << 16;
 
 /// From the first number to the second, both included.
-type Range = (i128, i128);
+pub type Range = (i128, i128);
 
 /// Jepsen's promise: every read counts the adds that returned before it.
 pub fn check_bounds(log: &Log<'_>) -> Verdict {
@@ -55,7 +55,7 @@ pub fn check_final_reads(log: &Log<'_>) -> Verdict {
                 if open.is_empty() { "" } else { " No choice of open adds closes the gap." };
             let says =
                 format!("A final read is {}, but {expected}.{choice}{common}", log.quote(read));
-            Verdict::NotYet(log.violation(&wrong, says))
+            Verdict::Violated(log.violation(&wrong, says))
         }
         None if is_unsure => Verdict::Undecided(
             "Not decided because the adds that timed out have too many different sums.".to_owned(),
@@ -67,14 +67,13 @@ pub fn check_final_reads(log: &Log<'_>) -> Verdict {
     }
 }
 
-/// The first read that is too high or too low for the adds that were called before it returned.
-/// Unless it `may_lag`, it must also count those that returned before it was called.
-pub fn out_of_bounds(log: &Log<'_>, may_lag: bool) -> Option<Violation> {
+/// Calls `visit` with each read and what the adds that were called before it returned allow. Unless
+/// it `may_lag`, it must also count those that returned before it was called.
+pub fn for_each_bound(log: &Log<'_>, may_lag: bool, visit: &mut dyn FnMut(usize, Range)) {
     let initial = i128::from(number(&log.history.initial));
     // What the adds so far do to the lower and the upper bound.
     let (mut called, mut returned): (Range, Range) = ((initial, initial), (0, 0));
     let mut returned_before = vec![returned; log.operations.len()];
-    let (mut first, mut wrong, mut reads) = (None, 0, 0);
     for &Event { node, is_return } in &log.events {
         let operation = log.operation(node);
         let value = i128::from(amount(operation));
@@ -85,16 +84,24 @@ pub fn out_of_bounds(log: &Log<'_>, may_lag: bool) -> Option<Violation> {
             (false, true) => returned = (returned.0 + value.max(0), returned.1 + value.min(0)),
             (true, false) => returned_before[node] = returned,
             (true, true) => {
-                let low = called.0 + returned_before[node].0;
-                let high = called.1 + returned_before[node].1;
-                reads += 1;
-                if !(low..=high).contains(&value) {
-                    first = first.or(Some((node, value < low, value.clamp(low, high))));
-                    wrong += 1;
-                }
+                let before = returned_before[node];
+                visit(node, (called.0 + before.0, called.1 + before.1));
             }
         }
     }
+}
+
+/// The first read that is too high or too low for [its bounds](for_each_bound).
+pub fn out_of_bounds(log: &Log<'_>, may_lag: bool) -> Option<Violation> {
+    let (mut first, mut wrong, mut reads) = (None, 0, 0);
+    for_each_bound(log, may_lag, &mut |node, (low, high)| {
+        let value = i128::from(amount(log.operation(node)));
+        reads += 1;
+        if !(low..=high).contains(&value) {
+            first = first.or(Some((node, value < low, value.clamp(low, high))));
+            wrong += 1;
+        }
+    });
     let (read, is_low, bound) = first?;
     let (side, limit) = if is_low { ("low", "least") } else { ("high", "most") };
     let says = format!(

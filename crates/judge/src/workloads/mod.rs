@@ -6,8 +6,9 @@
 //! ```
 //! use judge::{Verdict, workloads::Workload};
 //!
-//! let parsed = judge::format::read("A: add s 1 @ 0..10\nB: read s [] @ 20..30");
-//! assert!(matches!(Workload::GrowOnlySet.check(&parsed.history), Verdict::NotYet(_)));
+//! let history = judge::format::lines::parse("A: add s 1 @ 0..10\nB: read s [] @ 20..30")?;
+//! assert!(matches!(Workload::GrowOnlySet.check(&history), Verdict::Violated(_)));
+//! # Ok::<(), judge::format::ParseError>(())
 //! ```
 
 mod bank;
@@ -148,8 +149,12 @@ impl Workload {
         !matches!(self, Workload::UniqueIds | Workload::Bank { .. })
     }
 
-    /// Judges a history. Final reads that lag behind are [`Verdict::NotYet`]. A history that never
-    /// puts the promise to the test is [`Verdict::Undecided`].
+    /// What to call an operation, if this workload has other words for it than [`History::label`].
+    pub fn label_of(self, operation: &Operation) -> Option<String> {
+        matches!(self, Workload::Bank { .. }).then(|| bank::label(operation))?
+    }
+
+    /// Judges a history. One that never puts the promise to the test is [`Verdict::Undecided`].
     pub fn check(self, history: &History) -> Verdict {
         if let Some(index) = self.first_misfit(history) {
             let (words, name) = (history.words(index), self.name());
@@ -164,10 +169,9 @@ impl Workload {
             (history.operations[operations[0]].key, self.check_key(&Log::new(history, operations)))
         });
         let worst = verdicts.min_by_key(|(_, verdict)| match verdict {
-            Verdict::Violated(_) => 0,
-            Verdict::NotYet(_) => 1,
-            Verdict::Undecided(_) => 2,
-            Verdict::Satisfied(_) => 3,
+            Verdict::Violated(_) | Verdict::NotYet(_) => 0,
+            Verdict::Undecided(_) => 1,
+            Verdict::Satisfied(_) => 2,
         });
         match worst {
             None => untested("The history has no operations"),

@@ -97,7 +97,7 @@ pub fn check(log: &Log<'_>) -> Verdict {
     let last_reads = is_last.iter().filter(|is_last| **is_last).count();
     if let Some(mut violation) = lag {
         violation.says += &how_common(lagging, last_reads, "final read");
-        return Verdict::NotYet(violation);
+        return Verdict::Violated(violation);
     }
     let checked = latest.map_or(0, |event| due[event.node]);
     if checked == 0 {

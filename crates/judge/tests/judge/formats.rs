@@ -1,8 +1,8 @@
 //! Reading and writing histories. The samples imitate the published tools' files.
 
 use crate::generate::{Dice, Workload};
-use crate::{parse, report, seeds};
-use judge::format::{self, Format, lines::print, read, write};
+use crate::{parse, read, report, seeds};
+use judge::format::{self, Format, lines::print, write};
 use judge::{Budget, DataType, History, Model, Outcome, Verdict};
 
 const SAMPLES: [(Format, &str, &str); 12] = [
@@ -282,7 +282,7 @@ fn every_reader_reports_each_percent_of_a_long_file_once() {
         Workload { operations: 1_000, ..Workload::small(DataType::Register, 1) }.record(1);
     for format in Format::ALL {
         let mut reported = Vec::new();
-        judge::format::read_with_progress(&write(&history, *format), &mut |percent| {
+        format::read_with(&write(&history, *format), &format::Options::default(), &mut |percent| {
             reported.push(percent)
         });
         assert_eq!(reported, Vec::from_iter(1..100), "{format:?}");

@@ -1,7 +1,8 @@
 //! Links to histories. The golden ones were made by the first release, and must open forever.
 
+use crate::read;
 use crate::report;
-use judge::format::{lines, read};
+use judge::format::lines;
 use judge::{Model, Verdict, link};
 
 /// Each line has a data type, a sign for the verdict of each of its models, and a fragment.

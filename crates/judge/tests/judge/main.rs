@@ -6,6 +6,8 @@
 mod brute_force;
 mod completions;
 mod consistency;
+mod doubts;
+mod exports;
 mod formats;
 mod generate;
 mod isolation;
@@ -18,6 +20,10 @@ mod ties;
 mod workloads;
 
 use judge::{Budget, History, Model, Report, Verdict, Violation};
+
+fn read(text: &str) -> judge::format::Parsed {
+    judge::format::read_with(text, &Default::default(), &mut |_| {}).parsed
+}
 
 fn parse(text: &str) -> History {
     judge::format::lines::parse(text).unwrap()

@@ -2,7 +2,7 @@
 //! file may change it.
 
 use crate::{parse, report};
-use judge::format::{self, Format, Options, ParseError, Reading, file, lines::print};
+use judge::format::{self, Format, Options, ParseError, Reading, Terms, file, lines::print};
 use judge::workloads::Workload;
 use judge::{Value, Verdict};
 use std::io::Write as _;
@@ -14,7 +14,7 @@ pub fn reading(text: &str) -> Reading {
 }
 
 pub fn mistake(text: &str) -> ParseError {
-    format::read(text).error.expect(text)
+    crate::read(text).error.expect(text)
 }
 
 /// Whether the strongest model holds.
@@ -148,7 +148,7 @@ fn a_workload_is_recognized_and_survives_an_export() {
         assert_eq!(first.terms.models(&first.parsed.history).is_empty(), !expected.has_models());
         for format in Format::ALL {
             let again =
-                reading(&format::export(&first.parsed.history, first.terms.workload, *format).text);
+                reading(&format::export(&first.parsed.history, &first.terms, &[], *format).text);
             assert_eq!(again.terms.workloads(&again.parsed.history)[0], expected, "{format:?}");
         }
     }
@@ -171,16 +171,24 @@ fn every_encoding_gives_the_same_history() {
         marked.clone().into_bytes(),
         utf16(&marked, u16::to_le_bytes),
         utf16(&marked, u16::to_be_bytes),
-        utf16(text, u16::to_le_bytes),
-        utf16(text, u16::to_be_bytes),
-        marked.chars().flat_map(|c| u32::from(c).to_le_bytes()).collect(),
         gzip(&latin),
         latin.clone(),
     ] {
         let history = read(&bytes).unwrap().parsed.history;
         assert_eq!(history.operations[0].action.value(), Some(&Value::Text("café €".to_owned())));
     }
-    assert!(read(&latin).unwrap().parsed.notes[0].contains("Latin-1"));
+    assert!(read(&latin).unwrap().parsed.notes[0].contains("windows-1252"));
+    let marked_utf16: Vec<u8> = utf16(&marked, u16::to_le_bytes);
+    for bytes in [
+        utf16(text, u16::to_le_bytes),
+        marked.chars().flat_map(|c| u32::from(c).to_le_bytes()).collect(),
+        marked.chars().flat_map(|c| u32::from(c).to_be_bytes()).collect(),
+        [&marked_utf16[..], b"\x00\xd8A\0"].concat(),
+        [&marked_utf16[..], b"A"].concat(),
+        [marked.as_bytes(), b"\xff"].concat(),
+    ] {
+        assert!(read(&bytes).unwrap_err().contains("Save it as UTF-8"), "{bytes:?}");
+    }
     let megabyte = gzip(&vec![b' '; 1 << 20]);
     for (bytes, cause) in [
         (&b"JEPSEN\0\0\0\x01"[..], "history.edn"),
@@ -211,8 +219,9 @@ fn each_run_of_a_store_folder_has_one_history() {
 
 #[test]
 fn an_export_says_when_its_checker_would_misread_it() {
-    let warnings =
-        |text: &str, format| format::export(&parse(text), None, format).warnings.join(" ");
+    let warnings = |text: &str, format| {
+        format::export(&parse(text), &Terms::default(), &[], format).warnings.join(" ")
+    };
     let plain = "A: write x 1 @ 0..10\nB: read x 1 @ 20..30";
     assert!(Format::ALL.iter().all(|format| warnings(plain, *format).is_empty()));
     for (more, format, words) in [

@@ -2,8 +2,8 @@
 
 use crate::generate::Dice;
 use crate::real_files::{holds, mistake, reading, says};
-use crate::seeds;
-use judge::format::{Format, lines::print, read, write};
+use crate::{read, seeds};
+use judge::format::{Format, lines::print, write};
 use judge::{DataType, Value};
 
 const HEADER: &str = "process,action,key,value,called,returned,outcome\n";
@@ -125,7 +125,11 @@ fn what_cannot_be_read_is_named_with_its_line() {
         (table("A,write,x,1,0,,ok"), 2, "expected a time"),
         (table("A,write,x,1,0,1,maybe"), 2, "ok, fail, or info"),
         (table("A,write,x,1,5,4.5,ok"), 2, "returns before"),
-        (table("A,write,x,1,01/02/2026 10:00:00,,info"), 2, "the day or the month"),
+        (
+            table("A,write,x,1,01/02/2026 10:00:00,02/01/2026 10:00:00,ok"),
+            2,
+            "the day or the month",
+        ),
         (table("A,write,x,1,5,10:00:00,ok"), 2, "the same notation"),
         (table("A,write,x,1,1.70001E+12,1.70001E+12,ok"), 2, "has rounded"),
         (format!("{semicolons}A;write;x;1;900;1,020;ok"), 2, "thousands separator"),

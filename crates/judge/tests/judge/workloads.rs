@@ -11,7 +11,7 @@ fn judged(workload: Workload, history: &History) -> String {
     match workload.check(history) {
         Verdict::Satisfied(witness) => format!("holds: {}", witness.says),
         Verdict::Violated(found) => format!("violated {:?}: {}", found.operations, found.says),
-        Verdict::NotYet(found) => format!("not yet {:?}: {}", found.operations, found.says),
+        Verdict::NotYet(_) => panic!("a final read has no later one to wait for"),
         Verdict::Undecided(says) => format!("undecided: {says}"),
     }
 }
@@ -35,17 +35,17 @@ fn the_final_reads_of_a_set_hold_everything_that_was_confirmed() {
             ),
             (
                 "A: add s 1; B: add s 2; A: read s [1]; B: read s [2 2]",
-                "not yet [1, 2]: The final read “A: read s [1]” is missing 2, although “B: add s \
+                "violated [1, 2]: The final read “A: read s [1]” is missing 2, although “B: add s \
                  2” had returned before it was called. In all, 2 of 2 final reads are wrong.",
             ),
             (
                 "A: add s 1; A: add s 2; B: read s []; A: read s [1 2]",
-                "not yet [0, 2]: The final read “B: read s []” is missing 1, although “A: add s 1” \
+                "violated [0, 2]: The final read “B: read s []” is missing 1, although “A: add s 1” \
                  had returned before it was called. It is also missing 1 other element.",
             ),
             (
                 "A: add s 1 @ 0..?\nB: read s [1] @ 1..2\nC: read s [] @ 3..4",
-                "not yet [1, 2]: The final read “C: read s []” is missing 1, although “B: read s \
+                "violated [1, 2]: The final read “C: read s []” is missing 1, although “B: read s \
                  [1]” had returned before it was called.",
             ),
             (
@@ -103,7 +103,7 @@ fn a_counter_may_lag_for_maelstrom_but_not_for_jepsen() {
             ),
             (
                 "A: add c 2 @ 0..1\nA: add c 5 @ 2..?\nB: read c 7 @ 3..4\nC: read c 4 @ 3..4",
-                "not yet [3]: A final read is “C: read c 4”, but the acknowledged adds bring the \
+                "violated [3]: A final read is “C: read c 4”, but the acknowledged adds bring the \
                  counter to 2, with 1 add still open. No choice of open adds closes the gap.",
             ),
             (
@@ -155,13 +155,16 @@ fn a_bank_keeps_its_total() {
             ),
             (
                 "A: read b [0 60 1 40]; B: read b [0 55 1 40]",
-                "violated [0, 1]: “B: read b [0 55 1 40]” shows a total of 95, but “A: read b [0 \
-                 60 1 40]” shows 100.",
+                "violated [0, 1]: “B: read {0: 55, 1: 40}” shows a total of 95, but “A: read {0: \
+                 60, 1: 40}” shows 100.",
             ),
-            (overdrawn, "violated [0]: “A: read b [0 -5 1 105]” shows account 0 overdrawn, at -5."),
+            (
+                overdrawn,
+                "violated [0]: “A: read {0: -5, 1: 105}” shows account 0 overdrawn, at -5.",
+            ),
             (
                 "A: read b [0 nil]",
-                "violated [0]: “A: read b [0 nil]” shows no balance for account 0.",
+                "violated [0]: “A: read {0: nil}” shows no balance for account 0.",
             ),
         ],
     );
@@ -171,7 +174,7 @@ fn a_bank_keeps_its_total() {
             (overdrawn, "holds: Every read totals 100: 1 read checked."),
             (
                 "A: read b [0 9]",
-                "violated [0]: “A: read b [0 9]” shows a total of 9, but the bank holds 100.",
+                "violated [0]: “A: read {0: 9}” shows a total of 9, but the bank holds 100.",
             ),
         ],
     );
@@ -259,7 +262,7 @@ fn random_sets_and_counters_match_the_definitions_and_pass_if_linearizable() {
                 }
             }
             let says = judged(workload, &history);
-            let is_faulty = says.starts_with("violated") || says.starts_with("not yet");
+            let is_faulty = says.starts_with("violated");
             assert_eq!(is_faulty, !holds(workload, &history), "{says}\n{}", print(&history));
             assert!(!is_faulty || !brute_force::allows(&history, Model::Linearizable), "{says}");
             counts[usize::from(is_faulty)] += usize::from(!says.starts_with("undecided"));

@@ -5,11 +5,37 @@ use crate::format::edn::Reader;
 use crate::format::jepsen::json;
 use crate::{Outcome, Value};
 
-/// How programs and spreadsheets write that there is no value.
-const BLANKS: [&str; 9] = ["", "nil", "null", "none", "na", "n/a", "#n/a", "nan", "\\n"];
+/// How programs and databases write that there is no value.
+const NILS: [&str; 8] =
+    ["nil", "null", "<nil>", "(nil)", "<null>", "(null)", "[null]", "optional.empty"];
+/// Their other words for it, which a test may also store as text.
+const BLANKS: [&str; 17] = [
+    "",
+    "-",
+    "none",
+    "<none>",
+    "(none)",
+    "na",
+    "<na>",
+    "n/a",
+    "#n/a",
+    "nan",
+    "nat",
+    "\\n",
+    "undefined",
+    "nothing",
+    "missing",
+    "nullptr",
+    "nullopt",
+];
+
+fn is_among(words: &[&str], cell: &str) -> bool {
+    !cell.starts_with(|sign: char| sign.is_ascii_digit())
+        && words.iter().any(|word| word.eq_ignore_ascii_case(cell))
+}
 
 pub fn is_blank(cell: &str) -> bool {
-    BLANKS.iter().any(|blank| blank.eq_ignore_ascii_case(cell))
+    is_among(&BLANKS, cell) || is_among(&NILS, cell)
 }
 
 /// Quotes remain on a cell that has a space before them.
@@ -49,7 +75,7 @@ pub fn name(cell: &str) -> &str {
 
 /// A number, a collection or string in JSON or EDN, or else the text as it stands.
 pub fn value(cell: &str, decimal_mark: Option<char>) -> Value {
-    if matches!(&*lowercase(cell), "nil" | "null") {
+    if is_among(&NILS, cell) {
         return Value::Nil;
     }
     if let Some(number) = whole_number(cell, decimal_mark) {

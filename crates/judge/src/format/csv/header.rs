@@ -81,6 +81,11 @@ pub fn is_named(name: &str, column: &str) -> bool {
     COLUMNS.iter().any(|names| names[0] == column && names.contains(&simplified(name).as_str()))
 }
 
+/// Whether loggers use this name for something other than a key, a value, or an outcome.
+pub fn is_familiar(name: &str) -> bool {
+    is_harmless(name) || LOG_TIMES.contains(&simplified(name).as_str())
+}
+
 /// `Start time (ms)` as `starttime`.
 fn simplified(name: &str) -> String {
     letters(name.split(['(', '[']).next().unwrap_or_default())
@@ -189,21 +194,43 @@ impl Header {
         (!is_leading && name != "#").then(|| format!("column {}", index + 1))
     }
 
-    /// Names the columns that are not read, and withholds the pass unless all are known to be harmless.
-    /// While the table has no keys or no outcomes, even `id` or `error` may hold those.
-    pub fn note_ignored(&self, builder: &mut Builder<'_>, contents: &[Content]) {
-        let names_with = |least: Content| -> Vec<String> {
-            let is_dismissed = |name: &str| {
-                builder.dismissed_columns().any(|other| simplified(other) == simplified(name))
-            };
-            (0..self.names.len())
-                .filter(|index| {
-                    contents[*index] >= least && !self.positions.contains(&Some(*index))
-                })
-                .filter_map(|index| self.ignored_name(index))
-                .filter(|name| !is_dismissed(name))
-                .collect()
+    /// Names the columns that are not read, and returns those that may matter, with their places.
+    pub fn note_ignored(
+        &self,
+        builder: &mut Builder<'_>,
+        contents: &[Content],
+    ) -> Vec<(usize, String)> {
+        let is_dismissed = |name: &str| {
+            builder.dismissed_columns().any(|other| simplified(other) == simplified(name))
         };
+        let mut ignored: Vec<(usize, String)> = (0..self.names.len())
+            .filter(|index| !self.positions.contains(&Some(*index)))
+            .filter_map(|index| Some((index, self.ignored_name(index)?)))
+            .filter(|(_, name)| !is_dismissed(name))
+            .collect();
+        self.withhold_pass(builder, &|least| {
+            let filled = ignored.iter().filter(|(index, _)| contents[*index] >= least);
+            filled.map(|(_, name)| name.clone()).collect()
+        });
+
+        let [_, _, has_keys, .., has_outcomes] = self.positions.map(|place| place.is_some());
+        builder.extras.has_keys = has_keys;
+        builder.extras.has_outcomes = has_outcomes;
+        ignored.retain(|(index, name)| match contents[*index] {
+            Content::Empty | Content::OnlyOnFailures => false,
+            Content::Filled => !(has_keys && has_outcomes && is_familiar(name)),
+            Content::ErrorOnSuccess => true,
+        });
+        ignored
+    }
+
+    /// Does so unless all ignored columns are known to be harmless. While the table has no keys or no
+    /// outcomes, even `id` or `error` may hold those.
+    fn withhold_pass(
+        &self,
+        builder: &mut Builder<'_>,
+        names_with: &dyn Fn(Content) -> Vec<String>,
+    ) {
         let ignored = names_with(Content::OnlyOnFailures);
         let doubtful = names_with(Content::Filled);
         let errors = names_with(Content::ErrorOnSuccess);
@@ -216,9 +243,7 @@ impl Header {
             "If not, add the first line “# ignore column: {}” (--ignore-column).",
             doubtful.join(", ")
         );
-        let is_known =
-            |name: &str| is_harmless(name) || LOG_TIMES.contains(&simplified(name).as_str());
-        if let Some(name) = doubtful.iter().find(|name| !is_known(name)) {
+        if let Some(name) = doubtful.iter().find(|name| !is_familiar(name)) {
             return builder.raise_doubt(format!(
                 "{says} If “{name}” holds keys, values, or outcomes, move them to the column “key”, \
                  “value”, or “outcome”. {remedy}"

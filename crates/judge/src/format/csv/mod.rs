@@ -1,6 +1,7 @@
 //! Histories as tables: CSV as in RFC 4180, and as spreadsheets and data frames save it.
 
-mod cell;
+pub mod cell;
+mod dates;
 mod header;
 pub mod objects;
 pub mod ties;
@@ -10,8 +11,10 @@ pub use header::has_header;
 pub use times::{Time, parse_time, spell_time};
 
 use super::builder::{self, Builder, DEFAULT_KEY};
+use super::extras::Extra;
 use super::{Ties, edn, expected, jepsen_writer};
-use crate::{History, Operation, Outcome, OwnOrder, Value};
+use crate::suspicion::Change;
+use crate::{DataType, History, Operation, Outcome, OwnOrder, Value};
 use csv::StringRecord;
 use header::{COLUMNS, Content, Header};
 use std::collections::BTreeMap;
@@ -20,29 +23,26 @@ use times::Clock;
 
 pub fn read(builder: &mut Builder<'_>, body: &str) -> Result<(), String> {
     let mut spans = Vec::new();
+    let rule =
+        |builder: &Builder<'_>| builder.option(|options| options.ties).unwrap_or(Ties::Overlap);
     let result = header::read(builder, body).and_then(|(header, rows)| {
         let mut table = Table::survey(header, rows);
-        table.header.note_ignored(builder, &table.contents);
+        table.extras = table.header.note_ignored(builder, &table.contents);
         table.read(builder, rows, &mut spans)?;
-        if table.clock.may_wrap() {
+        if let Some(spans) = table.clock.across_midnight(&spans) {
             let says = "The times of day are more than 12 hours apart, so they may wrap at \
                         midnight. Add the date to each time.";
-            builder.raise_doubt(says.to_owned());
+            builder.suspect(says.to_owned(), Change::Times(spans, rule(builder)));
         }
-        if let Some([one, other]) = table.respelled {
-            builder.raise_doubt(format!(
-                "“{one}” and “{other}” are read as the same value. If they are the same, spell \
-                 them alike. If not, put a letter before each."
-            ));
-        }
+        table.raise_doubts(builder);
         Ok(())
     });
-    let rule = builder.option(|options| options.ties).unwrap_or(Ties::Overlap);
+    let rule = rule(builder);
     let Resolved { ties, unordered } =
         ties::assign_times(&mut builder.history.operations, &spans, rule, Keep::One);
     builder.notes.extend((ties > 0).then(|| ties::note(ties)));
     builder.own_order = OwnOrder::new(spans, unordered);
-    builder.start_at_nil();
+    builder.is_initial_open = builder.start_at_nil();
     result
 }
 
@@ -72,6 +72,8 @@ struct Table {
     clock: Clock,
     /// What each column holds.
     contents: Vec<Content>,
+    /// The columns that are not read, but may matter, each with its name.
+    extras: Vec<(usize, String)>,
     /// Words such as `None` that some operation writes, so that they cannot mean “no value”.
     written_blanks: Vec<String>,
     /// How each number was first spelled: in an argument, or else in a result.
@@ -103,10 +105,12 @@ impl Table {
             }
             Ok(())
         });
+        clock.end_survey();
         Table {
             header,
             clock,
             contents,
+            extras: Vec::new(),
             written_blanks,
             spellings: BTreeMap::new(),
             respelled: None,
@@ -119,16 +123,43 @@ impl Table {
         rows: &str,
         spans: &mut Vec<[Time; 2]>,
     ) -> Result<(), String> {
+        let is_familiar: Vec<bool> =
+            self.extras.iter().map(|(_, name)| header::is_familiar(name)).collect();
         for_each_row(rows, self.header.delimiter, |cells, text| {
             let row = text.trim_start_matches(['\r', '\n']);
             builder.line += text[..text.len() - row.len()].matches('\n').count();
             builder.advance_to(row);
             if self.header.is_operation(cells, row)? {
                 spans.push(self.read_operation(builder, cells)?);
+                for ((index, name), &is_familiar) in self.extras.iter().zip(&is_familiar) {
+                    let text = cells.get(*index).unwrap_or_default().trim();
+                    let extra = Extra { name, text, is_familiar, is_late: false };
+                    builder.extras.record(spans.len() - 1, &extra);
+                }
             }
             builder.line += row.matches('\n').count();
             Ok(())
         })
+    }
+
+    fn raise_doubts(&self, builder: &mut Builder<'_>) {
+        if self.clock.lacks_seconds() {
+            let says = "No time has seconds, so a spreadsheet may have cut them off, and operations \
+                        overlap that did not. Save the times with their seconds.";
+            builder.raise_doubt(says.to_owned());
+        }
+        let Some([one, other]) = &self.respelled else { return };
+        let says = format!(
+            "“{one}” and “{other}” are read as the same value. If they are the same, spell them \
+             alike. If not, put a letter before each."
+        );
+        // Taking two values for one can only excuse a register's reads.
+        let is_register = builder::guess_type(&builder.history) == DataType::Register;
+        if is_register && builder.workload().is_none() {
+            builder.raise_doubt(says);
+        } else {
+            builder.suspect(says, Change::UNKNOWN);
+        }
     }
 
     /// Adds an operation without its times, and returns them.
@@ -157,6 +188,7 @@ impl Table {
         let called = self.clock.read(called)?;
         let is_timed = is_ok || has_returned && outcome != Outcome::Unknown;
         let returned = if is_timed { self.clock.read(returned)? } else { called };
+        let returned = self.clock.after(called, returned);
         if returned < called {
             return Err(builder::RETURNS_EARLY.to_owned());
         }

@@ -1,34 +1,38 @@
-//! Reads a table's times exactly: numbers with either decimal mark, and ISO 8601.
+//! Reads a table's times exactly: numbers with either decimal mark, dates, and times of day.
 
+use super::dates;
 use crate::format::expected;
-use chrono::{DateTime, FixedOffset, NaiveDateTime, NaiveTime, Timelike as _};
+use std::collections::BTreeSet;
 
 /// In units of 10⁻¹⁸ of whatever the table counts in.
 pub type Time = i128;
 const DECIMALS: u32 = 18;
 pub const ONE: Time = 10_i128.pow(DECIMALS);
+/// Dates and times of day count seconds.
+pub const DAY: Time = 24 * 3_600 * ONE;
 
-/// Times of different kinds cannot be compared.
-#[derive(Clone, Copy, PartialEq, Eq)]
+/// Times of different kinds cannot be compared. A zone is as in [`dates::Moment::zone`].
+#[derive(PartialEq, Eq)]
 enum Kind {
     Number,
-    Zoned,
-    Local,
-    TimeOfDay,
+    Dated { zone: Option<String> },
+    TimeOfDay { zone: Option<String> },
 }
 
 /// How one table writes its times.
+#[derive(Default)]
 pub struct Clock {
     delimiter: u8,
     /// The decimal mark, once some number has shown it.
     decimal_mark: Option<char>,
     /// Whether some number other than 0 has neither a point nor a comma.
     has_plain_number: bool,
-    /// Whether a date with slashes begins with the day, once some date has shown it.
-    has_day_first: Option<bool>,
+    short_dates: BTreeSet<String>,
+    has_other_dates: bool,
+    /// How to read the short dates, unless that is ambiguous.
+    short_layout: Option<&'static str>,
     kind: Option<Kind>,
-    /// The earliest and the latest time of day.
-    day: Option<[Time; 2]>,
+    has_seconds: bool,
 }
 
 /// A time that stands alone: a number with a decimal point, or a date.
@@ -38,14 +42,7 @@ pub fn parse_time(text: &str) -> Option<Time> {
 
 impl Clock {
     pub fn new(delimiter: u8) -> Self {
-        Clock {
-            delimiter,
-            decimal_mark: None,
-            has_plain_number: false,
-            has_day_first: None,
-            kind: None,
-            day: None,
-        }
+        Clock { delimiter, ..Clock::default() }
     }
 
     /// The decimal mark that the times show, or else the one that goes with commas between cells.
@@ -55,9 +52,10 @@ impl Clock {
 
     /// Learns from a cell, before any is read.
     pub fn survey(&mut self, cell: &str) {
-        if let Some([first, second]) = day_and_month(cell).filter(|pair| pair[0].max(pair[1]) > 12)
-        {
-            self.has_day_first.get_or_insert(first > second);
+        match dates::short_date(cell) {
+            Some(date) if self.short_dates.contains(date) => {}
+            Some(date) => _ = self.short_dates.insert(date.to_owned()),
+            None => self.has_other_dates = self.has_other_dates || cell.contains(':'),
         }
         if !cell.bytes().all(|byte| matches!(byte, b'0'..=b'9' | b'.' | b',' | b'-')) {
             return;
@@ -75,32 +73,73 @@ impl Clock {
         }
     }
 
+    /// Call this between the last [`survey`](Clock::survey) and the first [`read`](Clock::read).
+    pub fn end_survey(&mut self) {
+        self.short_layout = dates::short_layout(&self.short_dates, self.has_other_dates);
+    }
+
     pub fn read(&mut self, cell: &str) -> Result<Time, String> {
-        if day_and_month(cell).is_some() && self.has_day_first.is_none() {
-            return Err(format!(
-                "the date in “{cell}” may begin with the day or the month. Write it as 2026-03-01."
-            ));
-        }
-        let read = if cell.contains(':') {
-            clock_time(cell, self.has_day_first == Some(true))
-        } else {
-            self.number(cell)?.map(|time| (Kind::Number, time))
+        let number = if cell.contains(':') { None } else { self.number(cell)? };
+        let (kind, time) = match number {
+            Some(time) => (Kind::Number, time),
+            None => {
+                let dates::Moment { time, has_date, has_seconds, zone } =
+                    dates::read(cell, self.short_layout).ok_or_else(|| self.refusal(cell))?;
+                self.has_seconds |= has_seconds;
+                (if has_date { Kind::Dated { zone } } else { Kind::TimeOfDay { zone } }, time)
+            }
         };
-        let examples = "a time such as 120, 0.25, or 2026-03-01T10:00:00.250Z";
-        let (kind, time) = read.ok_or_else(|| expected(examples, cell))?;
-        if *self.kind.get_or_insert(kind) != kind {
-            return Err(expected("a time in the same notation as the first one", cell));
+        if self.kind.as_ref().is_some_and(|first| *first != kind) {
+            return Err(expected("a time in the same notation and zone as the first one", cell));
         }
-        if kind == Kind::TimeOfDay {
-            let [first, last] = self.day.unwrap_or([time; 2]);
-            self.day = Some([first.min(time), last.max(time)]);
-        }
+        self.kind = Some(kind);
         Ok(time)
     }
 
-    /// Whether times of day are more than half a day apart, and so closer across midnight.
-    pub fn may_wrap(&self) -> bool {
-        self.day.is_some_and(|[first, last]| last - first > 12 * 3_600 * ONE)
+    fn refusal(&self, cell: &str) -> String {
+        if dates::short_date(cell).is_some() && self.short_layout.is_none() {
+            return format!(
+                "the date in “{cell}” may begin with the day or the month, and the order of the \
+                 operations depends on which. Write it as 2026-03-01."
+            );
+        }
+        if cell.chars().filter(|sign| !sign.is_ascii_digit()).eq([':', '.'])
+            || cell.chars().filter(|sign| !sign.is_ascii_digit()).eq([':', ','])
+        {
+            return format!(
+                "“{cell}” has only minutes and seconds: a spreadsheet has cut the hours off. Use \
+                 the original file, or format the column as yyyy-mm-dd hh:mm:ss.000 and save it again."
+            );
+        }
+        expected("a time such as 120, 0.25, or 2026-03-01T10:00:00.250Z", cell)
+    }
+
+    /// Whether the times are dates without seconds, as a spreadsheet shows and saves them.
+    pub fn lacks_seconds(&self) -> bool {
+        matches!(self.kind, Some(Kind::Dated { .. })) && !self.has_seconds
+    }
+
+    /// The time of a return, which may be on the day after its call.
+    pub fn after(&self, called: Time, returned: Time) -> Time {
+        let is_next_day =
+            matches!(self.kind, Some(Kind::TimeOfDay { .. })) && called - returned > DAY / 2;
+        if is_next_day { returned + DAY } else { returned }
+    }
+
+    /// If calls are more than half a day apart, their times had the run begun after the longest
+    /// pause and gone on past midnight.
+    pub fn across_midnight(&self, spans: &[[Time; 2]]) -> Option<Vec<[Time; 2]>> {
+        if !matches!(self.kind, Some(Kind::TimeOfDay { .. })) {
+            return None;
+        }
+        let mut calls: Vec<Time> = spans.iter().map(|[called, _]| *called).collect();
+        calls.sort_unstable();
+        if calls.last()? - calls.first()? <= DAY / 2 {
+            return None;
+        }
+        let began = calls.windows(2).max_by_key(|pair| pair[1] - pair[0])?[1];
+        let shift = |span: &[Time; 2]| span.map(|time| time + DAY * Time::from(span[0] < began));
+        Some(spans.iter().map(shift).collect())
     }
 
     fn number(&self, cell: &str) -> Result<Option<Time>, String> {
@@ -137,43 +176,6 @@ impl Clock {
         };
         Ok(scaled())
     }
-}
-
-/// The first two numbers of a date such as `01/03/2026`, in the order in which they are written.
-fn day_and_month(cell: &str) -> Option<[u8; 2]> {
-    let (first, rest) = cell.split_once('/')?;
-    Some([first.parse().ok()?, rest.split_once('/')?.0.parse().ok()?])
-}
-
-/// In seconds.
-fn clock_time(cell: &str, has_day_first: bool) -> Option<(Kind, Time)> {
-    let time = |seconds: i64, nanoseconds: u32| {
-        Time::from(seconds) * ONE + Time::from(nanoseconds) * (ONE / 1_000_000_000)
-    };
-    let text = cell.replace(',', ".").replace('/', "-");
-    let has_year_first = text.split('-').next().is_some_and(|year| year.len() == 4);
-    if !has_year_first {
-        let dates = [if has_day_first { "%d-%m-%Y" } else { "%m-%d-%Y" }, "%d.%m.%Y", "%d %b %Y"];
-        let dates = dates.into_iter().skip(usize::from(day_and_month(cell).is_none()));
-        let formats = dates
-            .flat_map(|date| ["%T%.f", "%I:%M:%S%.f %p"].map(|of_day| format!("{date} {of_day}")));
-        let mut moments =
-            formats.filter_map(|format| NaiveDateTime::parse_from_str(&text, &format).ok());
-        if let Some(moment) = moments.next().map(|moment| moment.and_utc()) {
-            return Some((Kind::Local, time(moment.timestamp(), moment.timestamp_subsec_nanos())));
-        }
-        let of_day: NaiveTime = text.parse().ok()?;
-        let seconds = of_day.num_seconds_from_midnight().into();
-        return Some((Kind::TimeOfDay, time(seconds, of_day.nanosecond())));
-    }
-    let (kind, moment) = match text.parse::<DateTime<FixedOffset>>() {
-        Ok(zoned) => (Kind::Zoned, zoned.to_utc()),
-        Err(_) => {
-            let text = if text.contains('T') { text } else { text.replacen(' ', "T", 1) };
-            (Kind::Local, text.parse::<NaiveDateTime>().ok()?.and_utc())
-        }
-    };
-    Some((kind, time(moment.timestamp(), moment.timestamp_subsec_nanos())))
 }
 
 /// A time as a number. That of a date counts seconds since 1970.

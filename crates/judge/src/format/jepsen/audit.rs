@@ -112,7 +112,7 @@ fn names_to_report(builder: &Builder<'_>, names: &[String]) -> Vec<String> {
     kept.map(|name| abbreviate(name, 40)).collect()
 }
 
-fn is_dismissed(builder: &Builder<'_>, name: &str) -> bool {
+pub fn is_dismissed(builder: &Builder<'_>, name: &str) -> bool {
     builder
         .dismissed_columns()
         .any(|other| other.trim_start_matches(':').eq_ignore_ascii_case(name))

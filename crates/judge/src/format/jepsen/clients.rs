@@ -12,6 +12,7 @@ use crate::format::builder::Builder;
 use crate::format::context::Fault;
 use crate::format::edn;
 use crate::history::abbreviate;
+use crate::suspicion::Change;
 
 /// How many of the skipped processes a note names.
 const NAMES_MAX: usize = 5;
@@ -116,10 +117,11 @@ impl<'a> Clients<'a> {
             self.pairing.add(event).inspect_err(|_| builder.line = line)
         });
         if let Some(name) = self.skipped_caller {
-            builder.raise_doubt(format!(
+            let says = format!(
                 "The process “{name}” invokes operations, but was skipped. If it is a client, \
                  give it a number. If not, remove its events."
-            ));
+            );
+            builder.suspect(says, Change::UNKNOWN);
         }
         builder.is_unpaired = self.is_unpaired && builder.option(|one| one.order).is_none();
         builder.context.faults = self.faults;

@@ -26,6 +26,16 @@ pub struct Event<'a> {
     pub unknown: Vec<String>,
     /// The names of the known fields that report an error.
     pub errors: Vec<String>,
+    /// The fields of both kinds, for other readings of the file.
+    pub extras: Vec<Field>,
+}
+
+/// A field that is no part of its operation.
+pub struct Field {
+    pub name: String,
+    pub text: String,
+    /// Whether only the completion has it.
+    pub is_late: bool,
 }
 
 pub fn has_result(function: &str) -> bool {
@@ -57,6 +67,7 @@ impl Event<'_> {
             time: None,
             unknown: Vec::new(),
             errors: Vec::new(),
+            extras: Vec::new(),
         }
     }
 
@@ -66,11 +77,16 @@ impl Event<'_> {
             && let Some(time) = parse_time(text)
         {
             self.time = self.time.filter(|_| name != "time").or(Some(time));
-        } else if !is_harmless(name) && !matches!(text, "nil" | "null") {
+            return;
+        }
+        if !is_harmless(name) && !matches!(text, "nil" | "null") {
             self.unknown.push(name.to_owned());
         } else if reports_error(name, text) {
             self.errors.push(name.to_owned());
+        } else {
+            return;
         }
+        self.extras.push(Field { name: name.to_owned(), text: text.to_owned(), is_late: false });
     }
 
     /// Gives independent groups of transactions separate keys: `[7 [[:r :x 1]]]` reads `7/x`.

@@ -76,7 +76,7 @@ fn event(object: Object<'_>, line: usize) -> Result<Event<'static>, String> {
     let mut event = Event::on_line(line);
     for (name, raw) in object {
         edn::check_size(raw.get().len())?;
-        let value = || value(raw, 0).ok_or_else(|| expected("a JSON value", raw.get()));
+        let value = || value(raw, 0).map_err(|what| expected(what, raw.get()));
         match word(&name).as_str() {
             "process" => event.process = value()?,
             "type" => event.kind = word(value()?.text()).into(),
@@ -95,23 +95,25 @@ fn event(object: Object<'_>, line: usize) -> Result<Event<'static>, String> {
 
 /// Reads a text that holds exactly one value.
 pub fn parse(text: &str) -> Option<Value> {
-    value(serde_json::from_str(text).ok()?, 0)
+    value(serde_json::from_str(text).ok()?, 0).ok()
 }
 
-/// An object becomes a sorted list of names and values, as a map of EDN does.
-fn value(raw: &RawValue, depth: usize) -> Option<Value> {
+/// An object becomes a sorted list of names and values, as a map of EDN does. The error is what was
+/// expected instead.
+fn value(raw: &RawValue, depth: usize) -> Result<Value, &'static str> {
     let text = raw.get();
-    Some(match text.as_bytes().first()? {
-        _ if depth == DEPTH_MAX => return None,
-        b'n' => Value::Nil,
-        b'"' => Value::Text(serde_json::from_str(text).ok()?),
-        b'[' => {
-            let elements: Vec<&RawValue> = serde_json::from_str(text).ok()?;
-            Value::List(elements.iter().map(|one| value(one, depth + 1)).collect::<Option<_>>()?)
+    let invalid = |_| "a JSON value";
+    Ok(match text.as_bytes() {
+        _ if depth == DEPTH_MAX => return Err(edn::SHALLOWER),
+        [b'n', ..] => Value::Nil,
+        [b'"', ..] => Value::Text(serde_json::from_str(text).map_err(invalid)?),
+        [b'[', ..] => {
+            let elements: Vec<&RawValue> = serde_json::from_str(text).map_err(invalid)?;
+            Value::List(elements.iter().map(|one| value(one, depth + 1)).collect::<Result<_, _>>()?)
         }
-        b'{' => {
+        [b'{', ..] => {
             let mut forms = Vec::new();
-            for (name, raw) in serde_json::from_str::<Object<'_>>(text).ok()? {
+            for (name, raw) in serde_json::from_str::<Object<'_>>(text).map_err(invalid)? {
                 let number = name.parse().ok().filter(|number: &i64| number.to_string() == name);
                 forms
                     .extend([number.map_or(Value::Text(name), Value::Int), value(raw, depth + 1)?]);

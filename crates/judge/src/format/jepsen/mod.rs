@@ -42,7 +42,13 @@ pub fn read(builder: &mut Builder<'_>, body: &str) -> Result<(), String> {
     if has_registers && nil_reads(builder) == NilReads::Any {
         ignore_nil_reads(builder);
     }
-    builder.start_at_nil();
+    if builder.start_at_nil() && builder.starts_at_zero() {
+        builder.notes.push(
+            "Registers start empty, as in Jepsen, but 0 is read before it is written. If yours \
+             start at 0, set the initial value to 0 (--initial 0)."
+                .to_owned(),
+        );
+    }
     built.and(paired).and(result)
 }
 

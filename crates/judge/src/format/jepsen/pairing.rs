@@ -1,21 +1,30 @@
 //! Pairs invocations with their completions, and makes operations of them.
 
 use super::TICK;
-use super::event::{Event, has_result, is_transaction};
+use super::audit::is_dismissed;
+use super::event::{Event, Field, has_result, is_transaction};
 use crate::budget::with_commas;
 use crate::format::builder::{Builder, DEFAULT_KEY, needs_argument};
 use crate::format::csv::spell_time;
+use crate::format::extras::Extra;
+use crate::format::harmless::is_harmless;
 use crate::format::success::is_confirmation;
 use crate::format::{Format, edn, expected};
 use crate::interner::{Interner, entry};
+use crate::suspicion::Change;
 use crate::workloads::Workload;
 use crate::{Action, Operation, Outcome, Value};
+
+/// Bounds the work on an event with very many fields.
+const FIELDS_COMPARED: usize = 100;
 
 /// An invocation, and what its completion added.
 struct Invocation<'a> {
     event: Event<'a>,
     called: u64,
     outcome: Outcome,
+    /// Why its reply may mean that it failed.
+    refusal: Option<String>,
 }
 
 #[derive(Default)]
@@ -31,7 +40,7 @@ pub struct Pairing<'a> {
     has_plain_value: bool,
     /// How many `:info` events complete nothing.
     remarks: u64,
-    /// What is wrong with the first `:ok` event that contradicts its invocation or itself.
+    /// What is wrong with the first `:ok` event that contradicts its invocation.
     contradiction: Option<String>,
 }
 
@@ -52,7 +61,7 @@ impl<'a> Pairing<'a> {
         if !has_invocations && is_transaction(&event.value) {
             let called = std::mem::replace(entry(&mut self.completed, process), self.time);
             self.has_plain_value = true;
-            self.invocations.push(Invocation { event, called, outcome });
+            self.invocations.push(Invocation { event, called, outcome, refusal: None });
             return Ok(());
         }
         match entry(&mut self.open, process).take().map(|index| &mut self.invocations[index]) {
@@ -83,7 +92,13 @@ impl<'a> Pairing<'a> {
             });
         }
         self.has_plain_value |= !event.has_keyed_value();
-        self.invocations.push(Invocation { event, called: self.time, outcome: Outcome::Unknown });
+        let called = self.time;
+        self.invocations.push(Invocation {
+            event,
+            called,
+            outcome: Outcome::Unknown,
+            refusal: None,
+        });
         Ok(())
     }
 
@@ -112,6 +127,8 @@ impl<'a> Pairing<'a> {
             builder.notes.push("A :cas with three values is read as [key old new].".to_owned());
         }
         self.note_assumptions(builder);
+        builder.extras.has_keys = is_keyed || self.any(|invocation| invocation.event.key.is_some());
+        builder.extras.has_outcomes = true;
         builder.has_calls = self.invocations.len() > builder.setup_writes;
         builder.has_final_reads = self.any(|one| one.event.is_final);
         if self.has_only_balances() && builder.option(|options| options.data_type).is_none() {
@@ -142,7 +159,7 @@ impl<'a> Pairing<'a> {
             builder.notes.extend((count > 0).then(|| format!("{what}: {}.", with_commas(count))));
         }
         if let Some(says) = &self.contradiction {
-            builder.raise_doubt(says.clone());
+            builder.suspect(says.clone(), Change::UNKNOWN);
         }
         if self.any(|one| one.event.process == Value::Nil) {
             builder
@@ -167,7 +184,7 @@ impl Invocation<'_> {
     /// As in Knossos, the value of an `:ok` event counts. Returns how the two disagree, if they do.
     fn complete(
         &mut self,
-        completion: Event<'_>,
+        mut completion: Event<'_>,
         outcome: Outcome,
     ) -> Result<Option<String>, String> {
         let function = &self.event.function;
@@ -180,6 +197,13 @@ impl Invocation<'_> {
             return Ok(None);
         }
 
+        for field in std::mem::take(&mut completion.extras) {
+            let is_same = |other: &Field| other.name == field.name && other.text == field.text;
+            if !self.event.extras.iter().take(FIELDS_COMPARED).any(is_same) {
+                self.event.extras.push(Field { is_late: true, ..field });
+            }
+        }
+
         let line = completion.line;
         let disagreement = || {
             format!(
@@ -190,7 +214,8 @@ impl Invocation<'_> {
         let has_other_key = completion.key.is_some() && completion.key != self.event.key;
         let is_result = has_result(function) || is_transaction(&completion.value);
         if !is_result && !self.is_repeated_by(&completion) {
-            return Ok(has_other_key.then(disagreement).or_else(|| self.doubt_reply(&completion)));
+            self.refusal = self.doubt_reply(&completion);
+            return Ok(has_other_key.then(disagreement));
         }
 
         let (asked, told) = (&self.event.value, &completion.value);
@@ -236,7 +261,16 @@ impl Invocation<'_> {
 
     fn build(self, builder: &mut Builder<'_>, is_keyed: bool) -> Result<(), String> {
         let is_ok = self.is_ok();
-        let Invocation { event, called, outcome } = self;
+        let Invocation { event, called, outcome, refusal } = self;
+        if let Some(says) = refusal {
+            builder.doubt_success(says);
+        }
+        for Field { name, text, is_late } in &event.extras {
+            if !is_dismissed(builder, name) {
+                let extra = Extra { name, text, is_familiar: is_harmless(name), is_late: *is_late };
+                builder.extras.record(builder.history.operations.len(), &extra);
+            }
+        }
         builder.time = event.time.map(spell_time).unwrap_or_default();
         let function = &*event.function;
         if !event.has_value && needs_argument(function) && !matches!(outcome, Outcome::Failed(_)) {
