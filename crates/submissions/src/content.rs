@@ -93,7 +93,7 @@ impl Content {
             Some(text) if !text.trim().is_empty() => Content::of_text(&ending, text),
             Some(_) if is_expected => Content::Unreadable("This file is empty.".to_owned()),
             Some(_) => other("This file is empty."),
-            None if is_expected => Content::Unreadable("This file is not text.".to_owned()),
+            None if is_expected => Content::Unreadable(encoding::NOT_TEXT.to_owned()),
             None => other("This file is not text."),
         }
     }

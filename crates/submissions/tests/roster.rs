@@ -245,3 +245,40 @@ fn a_translated_total_is_not_offered_for_filling() {
     let roster = Roster::read(BLACKBOARD.replace("up to", "maximaal").as_bytes()).unwrap();
     assert_eq!(roster.columns.len(), 1);
 }
+
+#[test]
+fn a_sheet_in_a_code_page_is_matched_by_its_names_and_keeps_its_bytes() {
+    for (encoding, names) in [
+        (encoding_rs::WINDOWS_1251, ["Иван Петров", "Мария Соколова"]),
+        (encoding_rs::SHIFT_JIS, ["山田 ソウタ", "佐藤 さくら"]),
+    ] {
+        let [first, second] = names;
+        let sheet = canvas(&format!("{first},101,A,@\n{second},102,A,\n"));
+        let saved = |grade| encoding.encode(&sheet.replace('@', grade)).0.into_owned();
+        assert_eq!(Roster::read(&saved("")).unwrap().students[1].name, second);
+        assert_eq!(filled(&saved(""), &[row(ANN_IN_CANVAS, first)]), saved("2"));
+    }
+}
+
+#[test]
+fn malformed_utf16_is_refused_rather_than_changed() {
+    let units = "\u{feff}".encode_utf16().chain(MOODLE.encode_utf16()).chain([0xd800, 10]);
+    let why = Roster::read(&units.flat_map(u16::to_le_bytes).collect::<Vec<_>>()).unwrap_err();
+    assert!(why.contains("malformed"), "{why}");
+}
+
+#[test]
+fn a_row_of_totals_does_not_hide_the_maximum() {
+    let sheet = format!("{MOODLE}Total,,,,50.00,300.00,,,,\n");
+    let expected = sheet.replacen(",,100", ",66.67,100", 1);
+    assert_eq!(filled(sheet.as_bytes(), &[row(ANN_IN_MOODLE, "")]), expected.as_bytes());
+}
+
+#[test]
+fn a_translated_exemption_waits_for_the_teacher() {
+    let sheet = "Nachname,Vorname,Benutzername,W [Punkte: 3] |2\n\
+                 A,A,a,Zu benoten\nB,B,b,Zu benoten\nC,C,c,Befreit\n";
+    let rows =
+        ["a", "b", "c"].map(|id| row(&format!("W_{id}_attempt_2027-03-01-09-30-00_a.py"), ""));
+    assert_eq!(filled(sheet.as_bytes(), &rows), sheet.replace("Zu benoten", "2").as_bytes());
+}

@@ -1,50 +1,62 @@
 //! Delimited text that knows where each cell is, so that one can change while every other byte stays.
 
 use csv_core::{ReadFieldResult, ReaderBuilder};
+use encoding_rs::{Encoding, UTF_8, UTF_16BE, UTF_16LE};
 use judge::format::encoding;
 use std::ops::Range;
 
-const NOT_TEXT: &str = "This sheet is not text. Export it as CSV, not as a workbook.";
+const WORKBOOK: &str = "This sheet is not text. Export it as CSV, not as a workbook.";
 
 #[derive(Clone, PartialEq, Eq, Debug)]
-enum Encoding {
-    /// UTF-8 or a code page. Grades are ASCII, so it doesn't matter which.
-    Bytes,
-    Utf16Le,
-    Utf16Be,
+pub struct Cell {
+    /// Where it is, with its quotes.
+    span: Range<usize>,
+    /// Without quotes and the space around it.
+    text: String,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Grid {
-    encoding: Encoding,
-    /// The file, with UTF-16 turned into UTF-8.
+    encoding: &'static Encoding,
+    /// The file, with UTF-16 turned into UTF-8. In every other encoding, the bytes of delimiters,
+    /// quotes, and line breaks stand only for those, and a grade is ASCII.
     bytes: Vec<u8>,
     pub delimiter: u8,
-    /// Where each cell is, with its quotes. The first record is the header.
-    pub records: Vec<Vec<Range<usize>>>,
+    /// The first record is the header.
+    pub records: Vec<Vec<Cell>>,
 }
 
 impl Grid {
     /// Without records yet.
     pub fn of(file: &[u8]) -> Result<Self, &'static str> {
-        let encoding = match file {
-            [b'P', b'K', 3, 4, ..] | [0xd0, 0xcf, ..] => return Err(NOT_TEXT),
+        match file {
+            [b'P', b'K', 3, 4, ..] | [0xd0, 0xcf, 0x11, 0xe0, ..] => return Err(WORKBOOK),
             [0x1f, 0x8b, ..] => return Err("This sheet is compressed. Unpack it first."),
-            [0xff, 0xfe, ..] | [_, 0, ..] => Encoding::Utf16Le,
-            [0xfe, 0xff, ..] | [0, ..] => Encoding::Utf16Be,
-            _ => Encoding::Bytes,
-        };
-        let text = encoding::decode(file).ok_or(NOT_TEXT)?.text;
-        let bytes = match (&encoding, file) {
-            (Encoding::Bytes, _) => file.to_vec(),
-            (_, [0xfe | 0xff, ..]) => format!("\u{feff}{text}").into_bytes(),
-            _ => text.as_bytes().to_vec(),
+            _ => {}
+        }
+        let encoding::Decoded { text, encoding, .. } =
+            encoding::decode(file).ok_or(encoding::NOT_TEXT)?;
+        let bytes = match utf16_unit(encoding) {
+            Some(_) => format!("\u{feff}{text}").into_bytes(),
+            None => file.to_vec(),
         };
         Ok(Grid { encoding, bytes, delimiter: b',', records: Vec::new() })
     }
 
     pub fn is_utf8(&self) -> bool {
-        self.encoding == Encoding::Bytes && str::from_utf8(&self.bytes).is_ok()
+        self.encoding == UTF_8
+    }
+
+    fn read_cell(&self, span: Range<usize>) -> Cell {
+        let encoding = if utf16_unit(self.encoding).is_some() { UTF_8 } else { self.encoding };
+        let (decoded, _) = encoding.decode_with_bom_removal(&self.bytes[span.clone()]);
+        let text = decoded.trim();
+        // A spreadsheet keeps `="007"` as text.
+        let quoted =
+            text.trim_start_matches('=').strip_prefix('"').and_then(|rest| rest.strip_suffix('"'));
+        let text =
+            quoted.map_or_else(|| text.to_owned(), |inner| inner.trim().replace("\"\"", "\""));
+        Cell { span, text }
     }
 
     pub fn split(&mut self, delimiter: u8, records_max: usize) {
@@ -65,7 +77,7 @@ impl Grid {
                     let end = at - consumed.min(1);
                     let breaks =
                         self.bytes[start..end].iter().take_while(|byte| b"\r\n".contains(byte));
-                    record.push(start + breaks.count()..end);
+                    record.push(self.read_cell(start + breaks.count()..end));
                     start = at;
                     if record_end {
                         self.records.push(std::mem::take(&mut record));
@@ -81,13 +93,13 @@ impl Grid {
     pub fn split_from_header(&mut self) -> Result<(), String> {
         let header = self.records[0].clone();
         self.split(self.delimiter, usize::MAX);
-        self.records.retain(|record| record[0].start >= header[0].start);
+        self.records.retain(|record| record[0].span.start >= header[0].span.start);
 
         for (index, record) in self.records.iter().enumerate() {
             let is_too_wide =
                 (header.len()..record.len()).any(|field| !self.cell(index, field).is_empty());
-            let has_stray_quote = record.iter().any(|span| {
-                let cell = self.bytes[span.clone()].trim_ascii();
+            let has_stray_quote = record.iter().any(|cell| {
+                let cell = self.bytes[cell.span.clone()].trim_ascii();
                 cell.starts_with(b"\"") && (cell.len() == 1 || !cell.ends_with(b"\""))
             });
             if is_too_wide || has_stray_quote {
@@ -107,19 +119,14 @@ impl Grid {
 
     /// Counted from 1.
     pub fn line(&self, record: usize) -> usize {
-        let before = String::from_utf8_lossy(&self.bytes[..self.records[record][0].end]);
+        let before = String::from_utf8_lossy(&self.bytes[..self.records[record][0].span.end]);
         encoding::normalize(&before).split('\n').count()
     }
 
     /// Without quotes and the space around it; empty if there is none.
     pub fn cell(&self, record: usize, field: usize) -> String {
-        let span = self.records.get(record).and_then(|cells| cells.get(field));
-        let decoded = span.and_then(|span| encoding::decode(&self.bytes[span.clone()]));
-        let text = decoded.as_ref().map_or("", |decoded| decoded.text.trim());
-        // A spreadsheet keeps `="007"` as text.
-        let quoted =
-            text.trim_start_matches('=').strip_prefix('"').and_then(|rest| rest.strip_suffix('"'));
-        quoted.map_or_else(|| text.to_owned(), |inner| inner.trim().replace("\"\"", "\""))
+        let cell = self.records.get(record).and_then(|cells| cells.get(field));
+        cell.map(|cell| cell.text.clone()).unwrap_or_default()
     }
 
     pub fn titles(&self) -> impl Iterator<Item = String> {
@@ -147,8 +154,8 @@ impl Grid {
         let mut copied = 0;
         for (record, number) in numbers {
             let cells = &self.records[record];
-            let end = cells[cells.len() - 1].end;
-            let span = cells.get(field).cloned().unwrap_or(end..end);
+            let end = cells[cells.len() - 1].span.end;
+            let span = cells.get(field).map_or(end..end, |cell| cell.span.clone());
             file.extend(&self.bytes[copied..span.start]);
             copied = span.end;
 
@@ -161,11 +168,18 @@ impl Grid {
         }
         file.extend(&self.bytes[copied..]);
 
-        let unit = match self.encoding {
-            Encoding::Bytes => return file,
-            Encoding::Utf16Le => u16::to_le_bytes,
-            Encoding::Utf16Be => u16::to_be_bytes,
-        };
+        let Some(unit) = utf16_unit(self.encoding) else { return file };
         String::from_utf8_lossy(&file).encode_utf16().flat_map(unit).collect()
+    }
+}
+
+/// How this encoding writes a unit, if it is UTF-16. The library only reads that.
+fn utf16_unit(encoding: &Encoding) -> Option<fn(u16) -> [u8; 2]> {
+    if encoding == UTF_16LE {
+        Some(u16::to_le_bytes)
+    } else if encoding == UTF_16BE {
+        Some(u16::to_be_bytes)
+    } else {
+        None
     }
 }

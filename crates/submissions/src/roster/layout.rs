@@ -148,8 +148,14 @@ fn canvas_columns(grid: &Grid) -> Vec<Column> {
 
 /// The grade stands before its maximum, which is the same in every row.
 fn moodle_columns(grid: &Grid) -> Vec<Column> {
+    // A teacher may have added a row of totals.
+    let identifier = grid.find("Identifier").unwrap_or(0);
+    let of_students = |field| {
+        let rows = grid.column(identifier).zip(grid.column(field));
+        rows.filter(|(identifier, _)| !participant(identifier).is_empty()).map(|(_, cell)| cell)
+    };
     let maximum = |field| -> Option<Points> {
-        let mut cells = grid.column(field).filter(|cell| !cell.is_empty());
+        let mut cells = of_students(field).filter(|cell| !cell.is_empty());
         let first = cells.next()?;
         cells.all(|cell| cell == first).then(|| first.parse().ok())?
     };
@@ -159,7 +165,7 @@ fn moodle_columns(grid: &Grid) -> Vec<Column> {
     }
 
     let holds_numbers =
-        |field: &usize| grid.column(*field).all(|cell| !cell.contains(char::is_alphabetic));
+        |field: &usize| of_students(*field).all(|cell| !cell.contains(char::is_alphabetic));
     let candidates = (2..grid.records[0].len()).filter(holds_numbers);
     candidates
         .map(|field| column(field, maximum(field + 1)))

@@ -8,6 +8,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// What Canvas writes, in every language, for a grade that is hidden or not assigned.
 const WITHHELD: &str = "N/A";
+/// What Blackboard writes in English. Its translations can't be told from one another.
+const BLACKBOARD_WORDS: [&str; 3] = ["needs grading", "in progress", "exempt"];
 
 /// What the teacher has chosen.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -66,7 +68,7 @@ impl Roster {
             ));
         }
 
-        let matches = self.matches(rows, choices);
+        let matches = self.matches(rows, choices, column.field);
         let decimal = if self.has_decimal_comma() { "," } else { "." };
         let senders: BTreeSet<usize> = rows
             .iter()
@@ -93,7 +95,7 @@ impl Roster {
         Ok(Plan { matches, grades, replaced, field: column.field })
     }
 
-    fn matches(&self, rows: &[Row], choices: &Choices) -> Vec<Match> {
+    fn matches(&self, rows: &[Row], choices: &Choices, field: usize) -> Vec<Match> {
         let is_work = |row: &Row| match row.status {
             Status::Graded => true,
             Status::Unreadable => Account::of(&row.file).is_some(),
@@ -101,6 +103,10 @@ impl Roster {
         };
         let work = rows.iter().enumerate().filter(|(_, row)| is_work(row));
         let mut matches: Vec<Match> = work.map(|(index, row)| self.match_of(index, row)).collect();
+
+        if self.system == System::Blackboard {
+            self.doubt_unknown_words(&mut matches, field);
+        }
 
         // A file that the teacher has left out still counts here, so that they can change their mind.
         let claims: Vec<[Option<usize>; 2]> = matches
@@ -120,6 +126,24 @@ impl Roster {
             }
         }
         matches
+    }
+
+    /// Words in a cell may excuse its student, unless most students who handed in have the same.
+    fn doubt_unknown_words(&self, matches: &mut [Match], field: usize) {
+        let cell = |found: &Match| {
+            let student = found.student.and_then(|index| self.students.get(index));
+            student.map(|student| self.grid.cell(student.record, field)).unwrap_or_default()
+        };
+        let cells: Vec<String> = matches.iter().map(cell).collect();
+        for (found, cell) in matches.iter_mut().zip(&cells) {
+            let is_unknown = cell.contains(char::is_alphabetic)
+                && !BLACKBOARD_WORDS.contains(&&*cell.to_lowercase());
+            let alike = || cells.iter().filter(|other| *other == cell).count();
+            if found.is_settled && is_unknown && alike() <= (cells.len() / 2).max(1) {
+                found.is_settled = false;
+                found.doubt = Some("Its student's cell holds words that may mean “exempt”.");
+            }
+        }
     }
 
     fn check_open(
