@@ -7,9 +7,10 @@
 
 #[cfg(target_arch = "wasm32")]
 mod program {
+    use ::judge::format::encoding::{self, Decoder};
     use faultline::sim::ExhibitKind;
     use faultline::topics;
-    use faultline::ui::browser::worker;
+    use faultline::ui::browser::{readers, worker};
     use faultline::ui::pages::start::{Entrance, Parts, TopicPart};
     use faultline::ui::pages::{checklist, demos, designs, exercises, puzzle, teach, workbench};
     use faultline::ui::pictures::diagram::{PAINTER, Painter};
@@ -30,6 +31,8 @@ mod program {
         tools: || Box::pin(async { tools().await.ok() }),
         worker: || Box::pin(async { worker().await.ok() }),
         judge: || Box::pin(async { judge().await.ok() }),
+        decoder: || Box::pin(async { decoder().await.ok() }),
+        intake: || Box::pin(async { intake().await.ok() }),
         workbench: || Box::pin(async { workbench().await.ok() }),
         puzzle: || Box::pin(async { puzzle().await.ok() }),
         designs: || Box::pin(async { designs().await.ok() }),
@@ -62,6 +65,16 @@ mod program {
     #[wasm_split(judge, fallible)]
     fn judge() -> Loaded<&'static history::Table> {
         Ok(&history::TABLE)
+    }
+
+    #[wasm_split(decoder, fallible)]
+    fn decoder() -> Loaded<Decoder> {
+        Ok(encoding::decode)
+    }
+
+    #[wasm_split(intake, fallible)]
+    fn intake() -> Loaded<&'static readers::Intake> {
+        Ok(&readers::TABLE)
     }
 
     #[wasm_split(workbench, fallible)]

@@ -3,8 +3,9 @@
 
 #[cfg(target_arch = "wasm32")]
 fn main() {
-    use faultline::ui::browser::page;
+    use faultline::ui::browser::{page, readers};
     use faultline::ui::pages::{home, outages, puzzle};
+    readers::DECODER.set(Some(|| Box::pin(async { Some(readers::decode_unicode as _) })));
     let has = |selector| !page::all(selector).is_empty();
     if has(".puzzle-list") {
         puzzle::list::start();

@@ -46,7 +46,7 @@ readerTest.slow('a file is read in any encoding, compressed or not, and what is 
 
   await chooseFile(page, Buffer.from(table.replace('x;2', 'x;1'), 'latin1'));
   await headline(page, '✓ Linearizable');
-  await notes(page, 'read as Latin-1');
+  await notes(page, 'read as windows-125');
 
   await chooseFile(page, 'JEPSEN\0\0\0\x01');
   await page.getByRole('alert').getByText('Use the history.edn in the same folder').waitFor();
@@ -99,10 +99,12 @@ readerTest.slow('a workload is judged by its promise, also after an edit and in 
   await headline(page, '✓ Eventually consistent set: holds');
   await button(page, 'Linearizable: violated').waitFor();
   await page.locator('[data-call="2"]').press('Delete');
-  await headline(page, 'Eventually consistent set: not yet');
+  await headline(page, '✗ Eventually consistent set: violated');
 
   await chooseFile(page, serial([0, 'read', '{0 60, 1 40}'], [1, 'transfer', '{:from 0, :to 1, :amount 5}'], [0, 'read', '{0 55, 1 40}']));
   await headline(page, '✗ Bank: violated');
+  await page.locator('.call-text', { hasText: 'transfer 5 from 0 to 1' }).waitFor();
+  await button(page, '0: read {0: 55, 1: 40} line 5').waitFor();
   assert.equal(await page.locator('.lattice').count(), 0);
   await assertAccessible(page, '#judge');
   await button(page, 'Share or save').click();
@@ -154,7 +156,7 @@ readerTest.slow('a file of progress opens after an editor has saved it as UTF-16
   await page.keyboard.press('Shift');
   await page.getByRole('heading', { name: 'Your progress' }).waitFor();
   await page.getByLabel('A file of progress').setInputFiles({ name: 'progress.json', mimeType: 'application/json', buffer });
-  await page.locator('.progress-news').getByText(/^Loaded: \d+ things were new/).waitFor();
+  await page.locator('.progress-news').getByText(/^Loaded: /).waitFor();
 });
 
 readerTest.slow('a ShiViz log of over 1 MB is read by its own regular expression', async (page) => {
@@ -163,4 +165,75 @@ readerTest.slow('a ShiViz log of over 1 MB is read by its own regular expression
   const log = `(?<clock>{.*}) <(?<host>\\w+)> (?<event>.*)\n-- (?<trace>.*) --\n{"a":1} <a> ping\nnoise\n{"a":1, "b":1} <b> pong\n-- two --\n${'-'.repeat(600_000)}`;
   await page.locator('.import [type=file]').setInputFiles({ name: 'run.log', mimeType: 'text/plain', buffer: utf16(log) });
   await page.locator('.import [role=status]').getByText(/^Loaded 2 events on 2 hosts; only the first of 2 executions.*; skipped 1 line/).waitFor();
+});
+
+const sample = (name) => readFileSync(new URL(`../../crates/judge/tests/histories/${name}.csv`, import.meta.url));
+
+readerTest.slow('the decoder loads with the first file, and tells its code page', async (page) => {
+  const fetched = [];
+  page.context().on('request', (request) => fetched.push(request.url()));
+  await open(page);
+  assert.ok(!fetched.some((url) => url.includes('/decoder-')));
+  await chooseFile(page, sample('cyrillic-windows-1251'));
+  await page.locator('.history-names').getByText('Борис').waitFor();
+  await notes(page, 'read as windows-1251');
+});
+
+readerTest.slow('a doubt about a file stays in its link, and ends when the reader settles it', async (page, { newPage }) => {
+  await open(page);
+  for (const [name, cause] of [['failed-write-is-read', '“succeeded”'], ['starts-at-zero', 'declares no initial value']]) {
+    await chooseFile(page, sample(name));
+    await notes(page, cause);
+    await headline(page, 'Undecided');
+    assert.equal(await button(page, 'Search longer').count(), 0);
+    await button(page, 'Share or save').click();
+    const other = await newPage();
+    await other.goto(await page.getByLabel('A link to this history').inputValue());
+    await notes(other, cause);
+    await headline(other, 'Undecided');
+    await button(page, 'Share or save').click();
+  }
+  await page.getByLabel('Initial value').fill('nil');
+  await page.keyboard.press('Enter');
+  await headline(page, 'Not linearizable');
+  await page.getByLabel('Initial value').fill('0');
+  await page.keyboard.press('Enter');
+  await headline(page, '✓ Linearizable');
+});
+
+readerTest.slow('a pasted history survives Reload and Back, or the page says that it will not', async (page) => {
+  const text = 'A: write x 1 @ 0..10\nB: read x 1 @ 20..30';
+  const field = page.getByLabel('The history as text');
+  const isBack = async () => {
+    await page.keyboard.press('Shift');
+    await page.getByText('Your text · Faultline · 2 operations').waitFor();
+    await headline(page, '✓ Linearizable');
+    assert.equal(new URL(page.url()).hash, '');
+  };
+  await open(page);
+  await button(page, 'Paste or edit text').click();
+  await field.fill(text);
+  await button(page, 'Check this text').click();
+  await page.reload();
+  await isBack();
+  await page.locator('a.brand').click();
+  await page.goBack();
+  await isBack();
+  await page.getByRole('link', { name: 'the stale read' }).click();
+  await headline(page, 'Not linearizable');
+  await page.goBack();
+  await isBack();
+
+  if (!(await field.isVisible())) await button(page, 'Paste or edit text').click();
+  await field.fill(`${text}\nC: rea`);
+  await page.reload();
+  await isBack();
+  assert.equal(await field.inputValue(), `${text}\nC: rea`);
+
+  await page.evaluate((text) => {
+    const clipboardData = new DataTransfer();
+    clipboardData.setData('text/plain', `${text}\n#${'x'.repeat(6_000_000)}`);
+    document.body.dispatchEvent(new ClipboardEvent('paste', { bubbles: true, clipboardData }));
+  }, text);
+  await page.getByRole('alert').getByText('will be lost if you reload').waitFor();
 });

@@ -1,14 +1,15 @@
 //! What leaves the page: files to download, text to the clipboard. Knows no run.
 
-use crate::ui::browser::page;
+use crate::ui::browser::{page, readers};
 use judge::format::encoding;
 use judge::format::file::{GZIP_START, gunzip};
 use wasm_bindgen::prelude::*;
 use web_sys::{Blob, BlobPropertyBag, DragEvent, HtmlAnchorElement, Url};
 
-/// Largest file that is read, in bytes. A text that fits but is too long for a link gets the link's
-/// own sentence.
-const FILE_BYTES_MAX: usize = 1_000_000;
+/// Largest file that is read, in bytes. Storage holds about five million characters, which take up
+/// to six bytes each in JSON, and twice that in UTF-16. A text that fits but is too long for a link
+/// gets the link's own sentence.
+const FILE_BYTES_MAX: usize = 64 << 20;
 /// The most that [`text`] unpacks, in bytes.
 const UNPACKED_BYTES_MAX: usize = 4_000_000;
 /// How long to wait for a download to start before revoking its object URL, in milliseconds.
@@ -88,9 +89,7 @@ async fn text_within(
     if stored.starts_with(GZIP_START) && bytes.len() > unpacked_bytes_max {
         return Err(too_large);
     }
-    let decoded = encoding::decode(&bytes).ok_or(
-        "This file is not text. If it is compressed or in an archive, unpack it and choose it again.",
-    )?;
+    let decoded = readers::decoder().await?(&bytes).ok_or(encoding::NOT_TEXT)?;
     Ok(decoded.text.into_owned())
 }
 

@@ -9,6 +9,7 @@ pub mod keeping;
 pub mod measure;
 pub mod memory;
 pub mod page;
+pub mod readers;
 pub mod renewal;
 pub mod students;
 pub mod tab;

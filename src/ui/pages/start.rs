@@ -4,7 +4,7 @@ use crate::lessons::LessonData;
 use crate::lessons::views::Views;
 use crate::sim::ExhibitKind;
 use crate::topics::Topic;
-use crate::ui::browser::{memory, page, renewal, worker};
+use crate::ui::browser::{memory, page, readers, renewal, worker};
 use crate::ui::pages::{demos, designs, exercises, puzzle, teach, workbench};
 use crate::ui::pictures::diagram::{DIAGRAM, PAINTER, Painter};
 use crate::ui::pictures::exhibits::{DRAWERS, Drawer, Drawers, KINDS};
@@ -14,6 +14,7 @@ use crate::ui::playground::panels::tools::{self, TOOLS, Tools};
 use crate::ui::playground::{self, PlaygroundProps};
 use crate::ui::widgets::on_demand::{self, Loader, Loading, OnDemand};
 use gloo::events::EventListener;
+use judge::format::encoding::Decoder;
 use std::cell::Cell;
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
@@ -65,6 +66,10 @@ pub struct Parts {
     pub worker: Loader<Entrance>,
     /// Opens, checks, and saves history files.
     pub judge: Loader<&'static history::Table>,
+    /// Turns a file's bytes into text.
+    pub decoder: Loader<Decoder>,
+    /// Reads hand-ins and gradebooks.
+    pub intake: Loader<&'static readers::Intake>,
     /// The editor's surroundings, the interpreter, and the check.
     pub workbench: Loader<&'static workbench::Table>,
     /// The card of a puzzle.
@@ -87,6 +92,8 @@ pub fn start(parts: &'static Parts) {
     DIAGRAM.set(OnDemand::Remote(parts.diagram));
     DRAWERS.set(OnDemand::Remote(parts.drawers));
     history::JUDGE.set(OnDemand::Remote(parts.judge));
+    readers::DECODER.set(Some(parts.decoder));
+    readers::INTAKE.set(Some(parts.intake));
     if let Some(number) = worker::topic() {
         return spawn_local(async move {
             match ((parts.topic)(number).await, (parts.worker)().await) {

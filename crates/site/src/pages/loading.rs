@@ -28,6 +28,9 @@ type Parts = &'static [&'static str];
 /// What a page with exercises loads on demand, besides their topics.
 const EXERCISES: Parts = &["exercises", EXERCISE_SHEET];
 
+/// What every page with a program loads when a file is first opened.
+const FILES: Parts = &["decoder"];
+
 struct Row {
     /// What the page waits for.
     at_start: Parts,
@@ -41,7 +44,7 @@ struct Row {
 fn row(runs: Runs) -> Row {
     const PANELS: Parts = &["drawers", "diagram", "tools", "worker", "judge"];
     const CHECKLIST: Parts = &["checklist", CATALOG, SHEET];
-    const GRADING: Parts = &["workbench", "checker", "exercises", CATALOG, TOPICS, "all-topics"];
+    const GRADING: Parts = &["intake", "workbench", "checker", "exercises", CATALOG, TOPICS, "all-topics"];
     const CHECKER: Parts = &["checker"];
     const SEARCH: Parts = &["topic", "worker"];
 
@@ -104,7 +107,7 @@ pub fn on_body<'a>(runs: Runs, body: &Markup, program: &'a Program) -> Vec<(&'a 
         data.extend(numbered(number, program));
     }
 
-    let later = [row.later.concat(), for_places(runs, body, program)].concat();
+    let later = [row.later.concat(), FILES.to_vec(), for_places(runs, body, program)].concat();
     for part in BTreeSet::from_iter([at_start, later].concat()) {
         let files = files(part, runs, program);
         if !files.is_empty() {

@@ -1,8 +1,8 @@
 //! Reads the files that the teacher has chosen or dropped.
 
 use super::roster::Export;
-use crate::ui::browser::files;
 use crate::ui::browser::folders::{self, Dropped};
+use crate::ui::browser::{files, readers};
 use js_sys::Uint8Array;
 use submissions::{Content, Inbox, Stored, shortlist};
 use wasm_bindgen_futures::JsFuture;
@@ -30,10 +30,12 @@ impl Stored for Buffer {
     }
 }
 
-/// Adds the files to the inbox. The error says that they are too many, before any is read.
+/// Adds the files to the inbox. The error says that they are too many, or that their reader did
+/// not load, before any is read.
 pub async fn read(mut inbox: Inbox, dropped: Vec<Dropped>) -> Result<Intake, String> {
     let listed = shortlist(with_paths(dropped).await);
     inbox.has_room(listed.len(), 0)?;
+    let add = readers::intake().await?.add;
     let is_alone = listed.len() == 1;
 
     let mut export = None;
@@ -48,7 +50,7 @@ pub async fn read(mut inbox: Inbox, dropped: Vec<Dropped>) -> Result<Intake, Str
             continue;
         }
         match load(&path, file).await {
-            Ok(buffer) => inbox.add_stored(&path, &buffer)?,
+            Ok(buffer) => add(&mut inbox, &path, &buffer)?,
             Err(content) => inbox.note(&path, content)?,
         }
     }

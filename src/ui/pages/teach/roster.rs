@@ -3,7 +3,7 @@
 use super::results::section;
 use crate::class::gradebook::Table;
 use crate::ui::browser::chooser::{choose, take_files};
-use crate::ui::browser::files;
+use crate::ui::browser::{files, readers};
 use crate::ui::widgets::markup::alert;
 use crate::ui::widgets::svg::icon;
 use std::collections::BTreeMap;
@@ -28,7 +28,8 @@ impl Export {
             .slice_with_f64_and_f64(0.0, (roster::BYTES_MAX + 1) as f64)
             .map_err(|_| files::UNREADABLE)?;
         let bytes = files::bytes(&start).await.ok_or(files::UNREADABLE)?;
-        let roster = Roster::read(&bytes).map_err(|why| format!("{name}: {why}"))?;
+        let read_sheet = readers::intake().await?.read_sheet;
+        let roster = read_sheet(&bytes).map_err(|why| format!("{name}: {why}"))?;
         Ok(Export { name, roster })
     }
 }

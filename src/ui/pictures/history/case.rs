@@ -1,10 +1,11 @@
 //! A history with its verdicts, as the page holds it. Of a long history that is only an excerpt:
 //! the operations that the verdicts mention.
 
-use judge::format::{OrderComparison, Terms};
+use judge::format::{self, Export, Format, OrderComparison, Terms};
 use judge::workloads::Workload;
 use judge::{
-    Budget, Culprit, DataType, History, Model, Operation, Report, Verdict, View, Violation,
+    Budget, Culprit, DataType, History, Model, Operation, Report, Value, Verdict, View, Violation,
+    escape_marks,
 };
 use serde::{Deserialize, Serialize};
 
@@ -64,6 +65,9 @@ impl Case {
     pub fn check(&mut self, budget: &mut Budget<'_>) {
         self.forget_verdicts();
         let mut terms = self.terms.clone();
+        if let Some(terms) = terms.as_mut().filter(|_| self.by_times.is_some()) {
+            terms.expect_both_orders();
+        }
         let own = terms
             .as_mut()
             .filter(|_| !self.is_edited)
@@ -77,11 +81,11 @@ impl Case {
             other.history.initial = self.history.initial.clone();
             other.check(budget);
         }
-        if let Some(terms) = &mut terms {
+        if let Some(terms) = &terms {
             let workloads = terms.workloads(&self.history).into_iter();
             self.workloads =
                 workloads.map(|one| (one, own.check_workload(&self.history, one))).collect();
-            self.qualify_by(terms);
+            self.qualify(terms);
             self.culprit = if self.is_edited { None } else { self.find_culprit(terms) };
             self.advice = self.find_advice();
         }
@@ -103,20 +107,15 @@ impl Case {
         Some((model, terms.describe(&self.history, self.line(culprit.operation)?, &culprit)))
     }
 
-    /// Takes back each pass that the file leaves in doubt, and each verdict that its times dispute.
-    pub fn qualify(&mut self) {
-        if let Some(mut terms) = self.terms.clone() {
-            self.qualify_by(&mut terms);
-        }
-    }
-
-    fn qualify_by(&mut self, terms: &mut Terms) {
-        if self.by_times.is_some() {
-            terms.expect_both_orders();
-        }
+    /// Takes back each verdict that the file leaves in doubt, or that its times dispute.
+    fn qualify(&mut self, terms: &Terms) {
+        let violated = self.violated().len();
         let of_models = self.report.verdicts.iter_mut().map(|(_, verdict)| verdict);
         for verdict in of_models.chain(self.workloads.iter_mut().map(|(_, verdict)| verdict)) {
             *verdict = terms.qualify(std::mem::replace(verdict, Verdict::Undecided(String::new())));
+        }
+        if self.violated().len() < violated {
+            self.report.keep_named_anomalies();
         }
         self.compare_orders();
     }
@@ -163,6 +162,42 @@ impl Case {
     /// The workload that a saved file or a link has to declare.
     pub fn workload(&self) -> Option<Workload> {
         self.terms.as_ref()?.workload
+    }
+
+    /// The names of the models and workloads that are violated.
+    fn violated(&self) -> Vec<&'static str> {
+        let models = self.report.verdicts.iter().map(|(model, verdict)| (model.name(), verdict));
+        let workloads = self.workloads.iter().map(|(workload, verdict)| (workload.name(), verdict));
+        let is_violated =
+            |verdict: &Verdict| matches!(verdict, Verdict::Violated(_) | Verdict::NotYet(_));
+        models
+            .chain(workloads)
+            .filter(|(_, verdict)| is_violated(verdict))
+            .map(|(name, _)| name)
+            .collect()
+    }
+
+    /// The whole history as a file, with the doubts about it.
+    pub fn export(&self, format: Format) -> Export {
+        self.export_part(&self.history, self.workload(), format)
+    }
+
+    /// The same for some of its operations, or as a test of another workload.
+    pub fn export_part(
+        &self,
+        part: &History,
+        workload: Option<Workload>,
+        format: Format,
+    ) -> Export {
+        let mut terms = self.terms.clone().unwrap_or_default();
+        terms.workload = workload;
+        format::export(part, &terms, &self.violated(), format)
+    }
+
+    /// Ends any doubt about the initial value.
+    pub fn set_initial(&mut self, initial: Value) {
+        self.history.initial = initial;
+        self.terms.iter_mut().for_each(Terms::settle_initial);
     }
 
     /// A workload belongs to the data type that it was read with.
@@ -226,6 +261,9 @@ impl Case {
 
     /// `read x 1`; a transaction has the number that sentences call it by: `T3: read x 1`.
     pub fn label(&self, index: usize) -> String {
+        if let Some(label) = self.workload_label(index) {
+            return label;
+        }
         let label = self.position(index).map(|at| self.history.label(at)).unwrap_or_default();
         match label.strip_prefix("txn") {
             Some(parts) if self.history.data_type.is_transactional() => {
@@ -235,8 +273,18 @@ impl Case {
         }
     }
 
+    fn workload_label(&self, index: usize) -> Option<String> {
+        self.workload()?.label_of(self.operation(index)?)
+    }
+
     /// `B: read x 1`, or `T3: read x 1`.
     pub fn words(&self, index: usize) -> String {
+        if let Some((operation, label)) = self.operation(index).zip(self.workload_label(index)) {
+            return format!(
+                "{}: {label}",
+                escape_marks(self.history.process_name(operation.process))
+            );
+        }
         match self.position(index) {
             Some(at) if !self.history.data_type.is_transactional() => self.history.words(at),
             _ => self.label(index),
@@ -344,11 +392,10 @@ impl Case {
     }
 
     fn is_open(&self, model: Model) -> bool {
-        let doubt = self.terms.as_ref().and_then(|terms| terms.doubt.as_ref());
+        let is_doubt =
+            |says: &str| self.terms.as_ref().is_some_and(|terms| terms.is_to_blame(says));
         match self.report.verdict(model) {
-            Some(Verdict::Undecided(says)) => {
-                Some(says) != doubt && !self.disputed.contains(&model)
-            }
+            Some(Verdict::Undecided(says)) => !is_doubt(says) && !self.disputed.contains(&model),
             verdict => verdict.is_none(),
         }
     }

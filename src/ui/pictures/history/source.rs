@@ -6,10 +6,10 @@ use super::examples::{self, EXAMPLES};
 use super::task::{self, FileInfo, Request, Update};
 use super::{HistoryPanel, HistoryPanelProps, JUDGE, Msg, PAGE_STEPS, Table, folder, toolbar};
 use crate::ui::browser::worker::Job;
-use crate::ui::browser::{files, page};
+use crate::ui::browser::{files, page, tab};
 use crate::ui::widgets::on_demand::OnDemand;
 use gloo::events::EventListener;
-use judge::format::{self, Format, file, lines};
+use judge::format::{self, Format, Terms, file, lines};
 use judge::{Budget, DataType, History, Model, Value, link};
 use std::rc::Rc;
 use wasm_bindgen::{JsCast, JsValue};
@@ -24,6 +24,9 @@ const SHORT_BYTES_MAX: usize = 4_000;
 const EDITOR_BYTES_MAX: usize = 200_000;
 /// The id of the element that holds the panel on the judge's page.
 const ROOT: &str = "judge";
+/// In the tab's storage: the text that was last checked on that page, and what was typed since.
+const CHECKED: &str = "history";
+const TYPED: &str = "unchecked history";
 
 /// Named only where `src/main.rs` marks the part.
 pub static TABLE: Table = Table {
@@ -96,6 +99,10 @@ pub struct Source {
     names_model: bool,
     /// What the reader has typed or pasted, until the history changes some other way.
     pub draft: Option<String>,
+    /// Whether the tab's storage has refused the reader's text.
+    pub is_unkept: bool,
+    /// Whether the history is the one that the address names.
+    is_addressed: bool,
     pub shows_all: bool,
     pub has_toolbar: bool,
     pub drawer: Option<Drawer>,
@@ -135,7 +142,7 @@ fn check(case: &mut Case) {
 }
 
 fn save(history: &History, format: Format) -> Result<(), String> {
-    let export = format::export(history, None, format);
+    let export = format::export(history, &Terms::default(), &[], format);
     download(format, &export.text)?;
     if export.warnings.is_empty() {
         return Ok(());
@@ -149,7 +156,7 @@ fn download(format: Format, text: &str) -> Result<(), String> {
 
 /// A whole history in the line format.
 pub fn as_text(case: &Case) -> String {
-    format::export(&case.history, case.workload(), Format::Faultline).text
+    case.export(Format::Faultline).text
 }
 
 fn blob(text: &str) -> Option<Blob> {
@@ -210,7 +217,10 @@ fn run(panel: &mut HistoryPanel, ctx: &Context<HistoryPanel>, command: Command) 
         Command::OpenAddress => panel.open_address(ctx),
         Command::OpenExample(name) => panel.open_example(ctx, &name),
         Command::Paste(text) => panel.open_own_text(ctx, text),
-        Command::Type(text) => source.draft = Some(text),
+        Command::Type(text) => {
+            source.is_unkept = !keep(TYPED, &text);
+            source.draft = Some(text);
+        }
         Command::OpenDraft => {
             if let Some(text) = source.draft.take() {
                 panel.open_own_text(ctx, text);
@@ -223,7 +233,7 @@ fn run(panel: &mut HistoryPanel, ctx: &Context<HistoryPanel>, command: Command) 
         }
         Command::SetInitial(initial) => {
             source.request.initial = Some(initial.clone());
-            panel.case_to_edit().history.initial = initial;
+            panel.case_to_edit().set_initial(initial);
             panel.recheck(ctx);
         }
         Command::Reject(why) => source.error = Some(why.to_owned()),
@@ -240,7 +250,7 @@ fn run(panel: &mut HistoryPanel, ctx: &Context<HistoryPanel>, command: Command) 
         }
         Command::Cancel => source.job = None,
         Command::Save(format) if panel.case.is_whole() => {
-            let export = format::export(&panel.case.history, panel.case.workload(), format);
+            let export = panel.case.export(format);
             (source.error, source.warnings) =
                 (download(format, &export.text).err(), export.warnings);
         }
@@ -260,6 +270,11 @@ fn run(panel: &mut HistoryPanel, ctx: &Context<HistoryPanel>, command: Command) 
             Update::Failed(why) => (source.job, source.error) = (None, Some(why)),
         },
     }
+}
+
+/// Returns false if a reload of the judge's page would lose the text. A lesson keeps its own copy.
+fn keep(name: &str, text: &str) -> bool {
+    page_root().is_none() || tab::keep(name, text)
 }
 
 /// The text of a paste, unless a field should take it.
@@ -295,7 +310,20 @@ impl HistoryPanel {
             };
             self.listeners.push(EventListener::new_with_options(&window, kind, options, listener));
         }
+        let typed = tab::recall(TYPED);
         self.open_address(ctx);
+        if !self.source.is_addressed {
+            let anchor = page::fragment();
+            self.reopen_own_text(ctx);
+            // Opening a history leaves the place in the text that the address named.
+            if anchor != page::fragment() {
+                let _ = window.location().replace(&anchor);
+            }
+        }
+        if let Some(text) = typed {
+            self.source.drawer = Some(Drawer::Text);
+            self::run(self, ctx, Command::Type(text));
+        }
         // The attribute's name is valid.
         let _ = root.set_attribute("data-live", "");
     }
@@ -316,6 +344,15 @@ impl HistoryPanel {
                 }
                 Err(why) => self.source.error = Some(why.to_owned()),
             }
+        } else if hash.is_empty() && self.source.is_addressed {
+            // The browser has gone back from an example or a link.
+            self.reopen_own_text(ctx);
+        }
+    }
+
+    fn reopen_own_text(&mut self, ctx: &Context<Self>) {
+        if let Some(text) = tab::recall(CHECKED) {
+            self.open_own_text(ctx, text);
         }
     }
 
@@ -338,6 +375,8 @@ impl HistoryPanel {
         (self.source.draft, self.finding) = (None, Finding::Model(Model::Linearizable));
         self.show(ctx, Case::default());
         if let (Some(window), Some(_)) = (page::window(), page_root()) {
+            tab::forget(TYPED);
+            self.source.is_addressed = fragment.is_some();
             window.scroll_to_with_x_and_y(0.0, 0.0);
             let address = Some(fragment.unwrap_or("./"));
             // If the browser refuses, only the address is out of date.
@@ -351,6 +390,7 @@ impl HistoryPanel {
         let finding = self.finding;
         self.close(ctx, "Your text", None);
         self.finding = finding;
+        self.source.is_unkept = !keep(CHECKED, &text);
         self.source.draft = (text.len() <= EDITOR_BYTES_MAX).then(|| text.clone());
         self.open_text(ctx, &text);
     }
@@ -402,7 +442,6 @@ impl HistoryPanel {
         let Case { lines, terms, by_times, .. } = std::mem::take(&mut self.case);
         let workloads = if terms.is_some() { case.workloads } else { Vec::new() };
         self.case = Case { lines, terms, workloads, by_times, is_edited: true, ..case };
-        self.case.qualify();
         self.lay_out(ctx);
     }
 }

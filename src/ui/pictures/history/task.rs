@@ -5,8 +5,8 @@
 
 use super::case::Case;
 use crate::scenario::words::thousands;
-use crate::ui::browser::files;
 use crate::ui::browser::worker::{self, Job};
+use crate::ui::browser::{files, readers};
 use js_sys::{Date, Uint8Array};
 use judge::format::{self, Format, Options, Order, Reading, encoding, file};
 use judge::{Budget, DataType, Operation, Progress, Value, Verdict};
@@ -74,7 +74,7 @@ pub fn read(text: &str, request: &Request, on_progress: &mut dyn FnMut(usize)) -
     case.by_times = is_order_open.then(|| Box::new(read_by_times(text)));
     case.set_data_type(request.data_type.unwrap_or(case.history.data_type));
     if let Some(initial) = &request.initial {
-        case.history.initial = initial.clone();
+        case.set_initial(initial.clone());
     }
     for (index, operation) in &request.edits {
         case.replace(*index, operation.clone());
@@ -137,7 +137,7 @@ pub async fn serve() {
     };
     match request.convert_to {
         Some(format) => {
-            let export = format::export(&case.history, case.workload(), format);
+            let export = case.export(format);
             tell(&Update::Converted(format, export.text, export.warnings));
         }
         None => {
@@ -166,7 +166,7 @@ async fn receive() -> Result<(Case, FileInfo, Request), String> {
     let request = worker::given("request").and_then(|request| decode::<Request>(&request));
     let (blob, request) = blob.zip(request).ok_or(files::UNREADABLE)?;
     let bytes = files::bytes(&blob).await.ok_or(files::UNREADABLE)?;
-    let decoded = file::unpack(&bytes)?;
+    let decoded = file::unpack_with(&bytes, format::BYTES_MAX, readers::decoder().await?)?;
     let (case, mut info) = read(&decoded.text, &request, &mut |percent| {
         tell(&Update::Progress(READING.to_owned(), percent));
     });

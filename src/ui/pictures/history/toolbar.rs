@@ -6,10 +6,10 @@ use super::source::{Command, Drawer, as_text};
 use super::{HistoryPanel, Msg, button, folder, lattice, send};
 use crate::scenario::link::LINK_CHARS_COMFORTABLE;
 use crate::scenario::words::{count, thousands};
-use crate::ui::browser::page;
+use crate::ui::browser::{page, tab};
 use crate::ui::widgets::copy::CopyRow;
 use crate::ui::widgets::markup::{alert, note};
-use judge::format::{self, Format, lines};
+use judge::format::{Format, Terms, lines};
 use judge::{DataType, Model, Verdict, escape_marks, link};
 use web_sys::{HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement, Url};
 use yew::prelude::*;
@@ -47,6 +47,7 @@ pub fn view(panel: &HistoryPanel, ctx: &Context<HistoryPanel>) -> Html {
                 </button>
             </div>
             { drawer }
+            if source.is_unkept { { alert(tab::NOT_KEPT.to_owned()) } }
             { mistake(panel) }
             { summary(panel, link) }
             if let Some(info) = source.info.as_ref().filter(|info| !info.notes.is_empty()) {
@@ -134,7 +135,7 @@ fn share(panel: &HistoryPanel, link: &Scope) -> Html {
         ("contradiction-link", "A link to just the contradiction", excerpt.as_ref()),
     ] {
         let Some(history) = history else { continue };
-        let text = format::export(history, workload, Format::Faultline).text;
+        let text = panel.case.export_part(history, workload, Format::Faultline).text;
         let text = judge_address(&link::encode(&text, model));
         if text.len() > LINK_CHARS_COMFORTABLE {
             says += &format!(" {label} may be too long for email or chat.");
@@ -162,7 +163,7 @@ fn mistake(panel: &HistoryPanel) -> Html {
     let scope = match panel.case.total as u64 {
         0 => String::new(),
         total => format!(
-            " The verdicts cover only the {} before it. A violation may be false, since a write that explains it could come later in the file.",
+            " The bars show the {} before it. Fix the mistake to get a verdict.",
             count(total, "operation")
         ),
     };
@@ -176,8 +177,7 @@ fn headline(panel: &HistoryPanel) -> (&'static str, String, String) {
     let leads = panel.source.info.as_ref().is_some_and(|info| info.leads_with_workload);
     if let Some((workload, verdict)) = case.workloads.first().filter(|_| leads) {
         let (sign, words) = lattice::state(Some(verdict));
-        let state = if matches!(verdict, Verdict::NotYet(_)) { "violated" } else { words };
-        return (state, format!("{sign} {}: {words}", workload.label()), String::new());
+        return (words, format!("{sign} {}: {words}", workload.label()), String::new());
     }
     let Some((top, verdict)) = case.report.verdicts.first() else {
         return ("", "Not checked".to_owned(), String::new());
@@ -292,7 +292,9 @@ fn data_type(panel: &HistoryPanel, link: &Scope) -> Html {
         | DataType::MultiRegister
         | DataType::Counter
         | DataType::RegisterTransactions => {
-            field("Initial value ", history.initial.to_string(), |typed| {
+            let is_open = panel.case.terms.as_ref().is_some_and(Terms::is_initial_open);
+            let initial = if is_open { String::new() } else { history.initial.to_string() };
+            field("Initial value ", initial, |typed| {
                 match lines::parse(&format!("initial: {typed}")) {
                     Ok(parsed) => Command::SetInitial(parsed.initial),
                     Err(_) => Command::Reject("Enter a number, a string in quotes, or nil."),
