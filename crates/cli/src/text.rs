@@ -54,11 +54,8 @@ impl<'a> Text<'a> {
         let without_models = reading.terms.workload.filter(|workload| !workload.has_models());
         let kind = without_models.map_or(history.data_type.name(), Workload::name);
         let count = history.operations.len();
-        let plural = if count == 1 { "" } else { "s" };
-        output.line(&format!(
-            "{file}: {}, {kind}, {count} operation{plural}",
-            reading.format_label()
-        ));
+        let operations = english::plural(count as u64, "operation");
+        output.line(&format!("{file}: {}, {kind}, {count} {operations}", reading.format_label()));
         reading.parsed.notes.iter().for_each(|note| output.line(&format!("note: {note}")));
         let doubts = reading.parsed.notes.clone();
         Text {

@@ -1,4 +1,4 @@
-//! Lists and counts, in English and in the notations.
+//! Lists, in English and in the notations.
 
 use std::fmt::Display;
 
@@ -14,10 +14,4 @@ pub fn and<T: Display>(things: impl IntoIterator<Item = T>) -> String {
 pub fn joined<T: Display>(things: impl IntoIterator<Item = T>, between: &str) -> String {
     let texts: Vec<String> = things.into_iter().map(|thing| thing.to_string()).collect();
     texts.join(between)
-}
-
-/// "1 entry", or "3 entries".
-pub fn counted(count: impl Display, one: &str, several: &str) -> String {
-    let count = count.to_string();
-    format!("{count} {}", if count == "1" { one } else { several })
 }

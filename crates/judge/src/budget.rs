@@ -2,6 +2,7 @@
 //! machine.
 
 use crate::{Model, Verdict};
+use english::thousands;
 use serde::{Deserialize, Serialize};
 
 const STEPS_PER_REPORT: u64 = 1 << 16;
@@ -198,7 +199,7 @@ impl<'a> Budget<'a> {
     pub(crate) fn undecided(&self, limit: Limit) -> Verdict {
         let reason = match limit {
             Limit::Steps => {
-                &format!("within a budget of {} steps", with_commas(self.steps_per_model))
+                &format!("within a budget of {} steps", thousands(self.steps_per_model))
             }
             Limit::Memory => "within the memory limit",
             Limit::Stopped => "within the time limit",
@@ -209,12 +210,5 @@ impl<'a> Budget<'a> {
         Verdict::Undecided(format!(
             "Not decided {reason}. Try a shorter history, fewer concurrent operations, or unique values."
         ))
-    }
-}
-
-pub(crate) fn with_commas(number: u64) -> String {
-    match number {
-        0..1_000 => number.to_string(),
-        _ => format!("{},{:03}", with_commas(number / 1_000), number % 1_000),
     }
 }

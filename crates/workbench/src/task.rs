@@ -1,7 +1,6 @@
 //! What a task consists of.
 
 use crate::TaskFile;
-use crate::check::count;
 use crate::file::Workload;
 use crate::history::Exchange;
 use crate::limits::{ANNOUNCED_CELLS_MAX, FUEL_MAX, MESSAGE_CELLS_MAX, SENDS_MAX, STATE_CELLS_MAX};
@@ -9,6 +8,7 @@ use engine::check::explorer::Budget;
 use engine::sim::{
     Actor, Argument, ArgumentKind, Assumption, CommandCall, CommandSpec, Conditions,
 };
+use english::count;
 use python::Value;
 
 /// The promise of every task that a script never stops with an error.

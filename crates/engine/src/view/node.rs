@@ -19,10 +19,6 @@ pub enum RoleKind {
 }
 
 /// What a node is at present, and how the page shows it.
-///
-/// A program may wait for a `kind` or a `label`: a released algorithm keeps its labels, apart from
-/// the numbers and nodes' names in them. Labels may be added, and a wrong one is corrected with a
-/// note in `docs/upgrading.md`. The glyph and the tone may change, and so may any sentence about the node.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Role {
     /// What it is.
@@ -76,10 +72,6 @@ impl Role {
 }
 
 /// One line of a node's state.
-///
-/// A program may look a field up by its `name` and parse its `value`: a released algorithm keeps the
-/// names, and the text around the numbers and nodes' names in a value. Fields and forms may be added,
-/// and a wrong one is corrected with a note in `docs/upgrading.md`. `help` is a sentence, and may change.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Field {
     /// The paper's name: "currentTerm".

@@ -137,12 +137,7 @@ pub fn number(value: f64) -> String {
     let decimals = (DIGITS - 1).saturating_add_signed(-first);
     let unit = 10_u64.pow(decimals);
     let scaled = (size * unit as f64 + 0.5) as u64;
-    let mut whole = (scaled / unit).to_string();
-    for at in
-        (1..whole.len()).rev().filter(|at| (whole.len() - at).is_multiple_of(3)).collect::<Vec<_>>()
-    {
-        whole.insert(at, ',');
-    }
+    let whole = english::thousands(scaled / unit);
     let fraction = format!("{:0width$}", scaled % unit, width = decimals as usize);
     match fraction.trim_end_matches('0') {
         "" => format!("{sign}{whole}"),

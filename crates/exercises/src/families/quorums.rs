@@ -5,7 +5,7 @@ use crate::dice::Dice;
 use crate::family::{Generated, unknown};
 use crate::keyed::{Key, Keys, Line, MACHINES, Sheet};
 use crate::picture::{Cell, Picture, Table};
-use crate::words::{and, counted, joined};
+use crate::words::{and, joined};
 use crate::{Exercise, Family, Notation, Result, Topics, answers};
 use engine::sim::Tone;
 use std::collections::BTreeSet;
@@ -207,7 +207,7 @@ fn largest(letter: char, replicas: i64, down: i64) -> Blank {
 }
 
 fn failures(count: i64) -> String {
-    counted(count, "replica down", "replicas down")
+    format!("{} down", english::count(count as u64, "replica"))
 }
 
 fn ask_for_sizes(sheet: &Sheet<'_>) -> Result<Exercise> {

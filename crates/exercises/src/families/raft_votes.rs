@@ -7,7 +7,7 @@ use crate::family::{Generated, unknown};
 use crate::logs::{self, Logs, Role, Server};
 use crate::picture::{Cell, Picture};
 use crate::run::{HOP_MS, cast};
-use crate::words::{and, counted};
+use crate::words::and;
 use crate::{Exercise, Family, Notation, Result, Topics, Watch};
 use serde_json::{Map, Value, json};
 
@@ -223,7 +223,7 @@ fn comparison(voter: &Server, candidate: &Server) -> String {
         }
         _ => format!(
             "both logs end in term {own}, so the longer is more up to date. It has {}, and {name} has {}",
-            counted(voter.log.len(), "entry", "entries"),
+            english::count(voter.log.len() as u64, "entry"),
             candidate.log.len()
         ),
     }
@@ -232,7 +232,7 @@ fn comparison(voter: &Server, candidate: &Server) -> String {
 /// Counts a candidate's votes.
 fn tally(servers: &[Server], candidate: usize, election: &Election) -> String {
     let name = &servers[candidate].name;
-    let votes = counted(election.voters.len() + 1, "vote", "votes");
+    let votes = english::count((election.voters.len() + 1) as u64, "vote");
     let others = election.voters.iter().map(|voter| servers[*voter].name.as_str());
     let voters = and(["itself"].into_iter().chain(others));
     let nodes = servers.len();

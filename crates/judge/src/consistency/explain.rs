@@ -4,10 +4,11 @@ use super::cycle;
 use super::machine::{Instruction, Machine, is_read_only};
 use super::problem::{Problem, Solution};
 use super::shrink::Conflict;
-use crate::budget::{Budget, with_commas};
+use crate::budget::Budget;
 use crate::graph::sort_by_key;
 use crate::interner::Interner;
 use crate::{Action, DataType, History, Step, Value, Violation};
+use english::thousands;
 
 /// Of a larger conflict, only the end is shown.
 pub const EXPLAINED_MAX: usize = 40;
@@ -64,7 +65,7 @@ fn end_of(problem: &Problem<'_>, nodes: &[usize]) -> Violation {
          the last few are shown.",
         problem.model.requirement(),
         problem.history.words(operations[LISTED_MAX - 1]),
-        with_commas(nodes.len() as u64 - 1)
+        thousands(nodes.len() as u64 - 1)
     );
     sort_by_key(&mut operations, &|_| 0);
     Violation { operations, says, ..Violation::default() }
@@ -171,7 +172,7 @@ pub fn list(history: &History, operations: &[usize]) -> String {
         operations.iter().take(LISTED_MAX).map(|index| history.words(*index)).collect();
     match operations.len() - words.len() {
         0 => words.join("; "),
-        more => format!("{}; and {} more", words.join("; "), with_commas(more as u64)),
+        more => format!("{}; and {} more", words.join("; "), thousands(more as u64)),
     }
 }
 

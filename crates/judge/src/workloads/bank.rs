@@ -1,9 +1,10 @@
 //! Transfers between accounts, which must neither create nor destroy money.
 
-use super::{Log, count, how_common, satisfied, untested};
+use super::{Log, how_common, satisfied, untested};
 use crate::format::edn;
 use crate::history::abbreviate;
 use crate::{Action, Operation, Value, Verdict, escape_marks};
+use english::count;
 
 /// An account, and its balance if it has one.
 type Balance<'a> = (&'a Value, Option<i64>);
@@ -92,5 +93,8 @@ pub fn check(log: &Log<'_>, total: Option<i64>, allows_negative: bool) -> Verdic
         return Verdict::Violated(log.violation(&[read, other.unwrap_or(read)], says));
     }
     let assumed = if source.is_some() { " The total was taken from the first read." } else { "" };
-    satisfied(format!("Every read totals {total}: {} checked.{assumed}", count(reads, "read")))
+    satisfied(format!(
+        "Every read totals {total}: {} checked.{assumed}",
+        count(reads as u64, "read")
+    ))
 }

@@ -1,8 +1,9 @@
 //! A counter whose reads are judged by sums of adds, not by an order.
 
-use super::{Log, count, how_common, satisfied, untested};
+use super::{Log, how_common, satisfied, untested};
 use crate::graph::Event;
 use crate::{Operation, Outcome, Value, Verdict, Violation};
+use english::count;
 
 /// The most separate ranges of possible sums that are kept.
 const RANGES_MAX: usize = 1 << 16;
@@ -15,7 +16,7 @@ pub fn check_bounds(log: &Log<'_>) -> Verdict {
     match out_of_bounds(log, false) {
         Some(violation) => Verdict::Violated(violation),
         None => {
-            let reads = count(log.results().count(), "read");
+            let reads = count(log.results().count() as u64, "read");
             satisfied(format!("No read is out of bounds: {reads} checked."))
         }
     }
@@ -46,7 +47,7 @@ pub fn check_final_reads(log: &Log<'_>) -> Verdict {
     wrong.retain(|read| !sums.iter().any(|(low, high)| (*low..=*high).contains(&excess(read))));
     let mut expected = format!("the acknowledged adds bring the counter to {sum}");
     if !open.is_empty() {
-        expected += &format!(", with {} still open", count(open.len(), "add"));
+        expected += &format!(", with {} still open", count(open.len() as u64, "add"));
     }
     match wrong.last() {
         Some(&read) => {
@@ -61,7 +62,7 @@ pub fn check_final_reads(log: &Log<'_>) -> Verdict {
             "Not decided because the adds that timed out have too many different sums.".to_owned(),
         ),
         None => {
-            let reads = count(reads.len(), "final read");
+            let reads = count(reads.len() as u64, "final read");
             satisfied(format!("No add is missing from {reads}: {expected}."))
         }
     }

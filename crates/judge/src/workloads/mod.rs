@@ -16,10 +16,11 @@ pub(crate) mod counter;
 mod set;
 mod unique_ids;
 
-use crate::budget::with_commas;
 use crate::graph::{Event, events, sort_by_key};
 use crate::interner::{Interner, entry};
 use crate::{Action, DataType, History, Operation, Verdict, Violation, Witness};
+use english::count;
+use english::thousands;
 use serde::{Deserialize, Serialize};
 
 /// What a test asks of a system, and what the system promises in return.
@@ -176,7 +177,7 @@ impl Workload {
         match worst {
             None => untested("The history has no operations"),
             Some((_, Verdict::Satisfied(_))) if parts.len() > 1 => {
-                satisfied(format!("This holds for each of {}.", count(parts.len(), "key")))
+                satisfied(format!("This holds for each of {}.", count(parts.len() as u64, "key")))
             }
             Some((key, Verdict::Undecided(says))) if parts.len() > 1 => {
                 Verdict::Undecided(format!("Key {}: {says}", history.key_name(key)))
@@ -278,17 +279,16 @@ fn untested(reason: &str) -> Verdict {
     Verdict::Undecided(format!("{reason}, so there is nothing to judge."))
 }
 
-/// "1 read", "1,200 reads"
-fn count(number: usize, noun: &str) -> String {
-    format!("{} {noun}{}", with_commas(number as u64), if number == 1 { "" } else { "s" })
-}
-
 /// A sentence to append if the operation that is shown is not the only one at fault.
 fn how_common(faulty: usize, total: usize, noun: &str) -> String {
     match faulty {
         0 | 1 => String::new(),
         _ => {
-            format!(" In all, {} of {} are wrong.", with_commas(faulty as u64), count(total, noun))
+            format!(
+                " In all, {} of {} are wrong.",
+                thousands(faulty as u64),
+                count(total as u64, noun)
+            )
         }
     }
 }

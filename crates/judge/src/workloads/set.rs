@@ -3,10 +3,11 @@
 //! An element is *confirmed* once its add has returned or a read has returned it. The last reads
 //! must hold every element that was confirmed before they were called.
 
-use super::{Log, count, how_common, satisfied, untested};
+use super::{Log, how_common, satisfied, untested};
 use crate::graph::Event;
 use crate::interner::{Interner, entry};
 use crate::{Action, Value, Verdict, Violation};
+use english::count;
 
 #[derive(Clone, Copy, Default)]
 struct Element {
@@ -61,7 +62,8 @@ impl<'a> Knowledge<'a> {
             log.quote(proof)
         );
         if missing > 1 {
-            says += &format!(" It is also missing {}.", count(missing - 1, "other element"));
+            says +=
+                &format!(" It is also missing {}.", count((missing - 1) as u64, "other element"));
         }
         Some(log.violation(&[proof, read], says))
     }
@@ -103,13 +105,14 @@ pub fn check(log: &Log<'_>) -> Verdict {
     if checked == 0 {
         return untested("No add was acknowledged before the last read");
     }
-    let (elements, reads) = (count(checked, "element"), count(last_reads, "final read"));
+    let (elements, reads) =
+        (count(checked as u64, "element"), count(last_reads as u64, "final read"));
     let mut says = format!("Nothing is missing: {elements} checked against {reads}.");
     if stale > 0 {
-        says += &format!(" {} lagged behind.", count(stale, "earlier read"));
+        says += &format!(" {} lagged behind.", count(stale as u64, "earlier read"));
     }
     if let unread @ 1.. = knowledge.confirmed.len() - checked {
-        says += &format!(" {} came too late to be checked.", count(unread, "element"));
+        says += &format!(" {} came too late to be checked.", count(unread as u64, "element"));
     }
     satisfied(says)
 }

@@ -1,8 +1,9 @@
 //! A generator that must never hand out an ID twice.
 
-use super::{Log, count, satisfied, untested};
+use super::{Log, satisfied, untested};
 use crate::interner::Interner;
 use crate::{Value, Verdict};
+use english::count;
 
 pub fn check(log: &Log<'_>) -> Verdict {
     let mut ids = Interner::default();
@@ -16,7 +17,7 @@ pub fn check(log: &Log<'_>) -> Verdict {
             None => owners.push(node),
         }
     }
-    let requests = count(owners.len() + repeats, "request");
+    let requests = count((owners.len() + repeats) as u64, "request");
     let Some((first, second, id)) = clash else {
         return match owners.len() {
             0 => untested("No request got an ID"),
@@ -29,7 +30,8 @@ pub fn check(log: &Log<'_>) -> Verdict {
         (one, other) => format!("Processes {one} and {other} both got the ID {}.", id.brief()),
     };
     if repeats > 1 {
-        says += &format!(" In all, {requests} got only {}.", count(owners.len(), "distinct ID"));
+        says +=
+            &format!(" In all, {requests} got only {}.", count(owners.len() as u64, "distinct ID"));
     }
     Verdict::Violated(log.violation(&[first, second], says))
 }

@@ -1,8 +1,9 @@
 //! Whom a node can't reach, and why, in the words of an answer to a fault.
 
-use super::text::{plural, several};
+use super::text::several;
 use engine::sim::free_play::{Aftermath, Fault};
 use engine::sim::{Messages, NodeId, Protocol, Status, World, list};
+use english::plural;
 use std::ops::Range;
 
 /// A sentence counts nodes beyond this many, and doesn't name them.
@@ -19,7 +20,7 @@ pub fn named(world: &World, nodes: &[NodeId]) -> String {
         return several(nodes.len(), names.noun(*last));
     }
 
-    let noun = plural(nodes.len(), names.noun(*last));
+    let noun = plural(nodes.len() as u64, names.noun(*last));
     let comma = if others.len() > 1 { "," } else { "" };
     let others = list(others.iter().map(|node| names.short(*node)), "");
     format!("{noun} {others}{comma} and {}", names.short(*last))

@@ -2,6 +2,7 @@
 
 use engine::sim::list;
 use engine::sim::series::number;
+use english::plural;
 use std::fmt::Display;
 use std::ops::Div;
 
@@ -47,14 +48,9 @@ pub fn percent_of(part: u32, whole: u32) -> String {
     format!("{}%", number(100.0 * f64::from(part) / f64::from(whole)))
 }
 
-/// "key" for a count of 1, and "keys" for any other.
-pub fn plural(count: usize, noun: &str) -> String {
-    format!("{noun}{}", if count == 1 { "" } else { "s" })
-}
-
 /// "1 key", "3 keys".
 pub fn several(count: usize, noun: &str) -> String {
-    format!("{count} {}", plural(count, noun))
+    format!("{count} {}", plural(count as u64, noun))
 }
 
 /// "twice", "3 times".

@@ -22,6 +22,7 @@ mod pattern;
 
 use super::replay::Command;
 use super::vector::Vector;
+use crate::common::text::several;
 use engine::sim::sorted::{SortedMap, sort_by_key};
 use engine::sim::timeline::Entry;
 use engine::sim::{
@@ -145,15 +146,11 @@ fn to_run(Log { records, mut remarks }: Log<'_>) -> Result<ImportedRun, String> 
     infer_messages(&mut events, &hosts)?;
     let texts = events.iter().map(|event| event.text).chain(hosts.iter().copied());
     if let long @ 1.. = texts.filter(|text| text.chars().nth(CHARS_MAX).is_some()).count() {
-        remarks.push(format!("{long} text{} shortened to {CHARS_MAX} characters", plural(long)));
+        remarks.push(format!("{} shortened to {CHARS_MAX} characters", several(long, "text")));
     }
     let mut run = schedule(&events, &hosts);
     remarks.iter().for_each(|remark| run.summary += &format!("; {remark}"));
     Ok(run)
-}
-
-fn plural(count: usize) -> &'static str {
-    if count == 1 { "" } else { "s" }
 }
 
 /// Parses what is between a clock's braces. The error is a sentence.
@@ -293,7 +290,7 @@ fn schedule(events: &[Event<'_>], hosts: &[&str]) -> ImportedRun {
     }
     let (all, hosts) = (events.len(), hosts.len());
     let part = if loaded < all { format!("the first {loaded} of ") } else { String::new() };
-    let summary = format!("{part}{all} event{} on {hosts} host{}", plural(all), plural(hosts));
+    let summary = format!("{part}{} on {}", several(all, "event"), several(hosts, "host"));
     ImportedRun { summary, nodes: count, journal, end_us: time_us + TICK_US }
 }
 

@@ -33,7 +33,6 @@ pub use searches::exhaustive_query;
 use serde::{Deserialize, Serialize};
 use std::sync::{Mutex, PoisonError, mpsc};
 pub use tally::Tally;
-pub(crate) use verdict::count;
 pub use verdict::{Failure, Pass, Search, Verdict};
 
 /// The version of the check. It rises when scripts that passed may fail.

@@ -1,7 +1,7 @@
 //! Plays a timed run, judges it as it goes, and shrinks one that fails.
 
 use super::meter::Meter;
-use super::verdict::{Failure, count};
+use super::verdict::Failure;
 use crate::file::Finding;
 use crate::script::Judging;
 use crate::task::{NO_TASK_ERROR, WITHIN_US};
@@ -10,6 +10,7 @@ use engine::check::adversary::{self, Timed};
 use engine::check::shrink::Shrink;
 use engine::sim::timeline::Entry;
 use engine::sim::{Algorithm, Choice, Clock, Intervention, NodeId, Position, Status, promise};
+use english::count;
 
 /// A run is a flood if it has more events than this, beside two for each link and millisecond.
 const EVENTS_MAX: u64 = 60_000;

@@ -2,7 +2,7 @@
 //! order.
 
 use super::STATES;
-use super::verdict::{Failure, Search, count};
+use super::verdict::{Failure, Search};
 use crate::run::SEED;
 use crate::task::{Ask, IN_ORDER};
 use crate::{Run, Script, script};
@@ -13,6 +13,7 @@ use engine::check::explorer::{
 };
 use engine::sim::script::{Recorded, play};
 use engine::sim::{Error, NodeId, Params, Position, World};
+use english::count;
 
 /// States of the search for a run that is shorter than the hunt's.
 const PROOF_STATES_MAX: u64 = 30_000;

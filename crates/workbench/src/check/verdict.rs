@@ -4,6 +4,7 @@ use super::{Cost, Spread};
 use crate::task::NO_TASK_ERROR;
 use crate::{Run, Script, Task};
 use engine::sim::capital;
+use english::count;
 use serde::{Deserialize, Serialize};
 
 const NO_PROMISE: &str = "has-a-promise";
@@ -78,20 +79,6 @@ pub struct Search {
     pub is_exhausted: bool,
     /// "3 nodes, 2 requests, and at most 1 crash".
     pub bounds: String,
-}
-
-/// "1 crash", "12,000 states".
-pub fn count(number: u64, noun: &str) -> String {
-    let mut digits = number.to_string();
-    for place in (1..digits.len()).rev().skip(2).step_by(3) {
-        digits.insert(place, ',');
-    }
-    let ending = match number {
-        1 => "",
-        _ if noun.ends_with("sh") => "es",
-        _ => "s",
-    };
-    format!("{digits} {noun}{ending}")
 }
 
 impl Failure {

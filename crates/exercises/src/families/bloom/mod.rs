@@ -8,7 +8,7 @@ use crate::dice::Dice;
 use crate::family::{Generated, unknown};
 use crate::keyed::{Key, Keys, Sheet};
 use crate::picture::{Cell, Picture, Table};
-use crate::words::{and, counted, joined};
+use crate::words::{and, joined};
 use crate::{Exercise, Family, Notation, Result, Topics, answers};
 use hash::Hash;
 use scenario::words::thousands;
@@ -171,7 +171,7 @@ impl Filter {
 fn ask_for_bits(sheet: &Sheet<'_>) -> Result<Exercise> {
     let filter = Filter::read(sheet)?;
     let bits = filter.bits;
-    let functions = counted(filter.functions.len(), "hash function", "hash functions");
+    let functions = english::count(filter.functions.len() as u64, "hash function");
 
     let mut exercise = Exercise::new(
         format!("Insert the keys {}. Which bits are set?", and(&filter.keys)),

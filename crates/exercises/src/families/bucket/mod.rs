@@ -8,7 +8,7 @@ use crate::family::{Generated, unknown};
 use crate::keyed::{Key, Keys, Sheet};
 use crate::picture::{Cell, Picture, Table};
 use crate::run::{HOP_MS, Run};
-use crate::words::{counted, joined};
+use crate::words::joined;
 use crate::{Exercise, Family, Notation, Result, Topics, answers};
 use engine::sim::Argument;
 
@@ -117,7 +117,8 @@ fn send(run: &mut Run, at_ms: i64, requests: usize) -> Result<usize> {
 }
 
 fn tokens(parts: i64, parts_per_token: i64) -> String {
-    counted(Quantity::new(parts as f64 / parts_per_token as f64, Unit::Plain), "token", "tokens")
+    let amount = Quantity::new(parts as f64 / parts_per_token as f64, Unit::Plain).to_string();
+    if amount == "1" { english::count(1, "token") } else { format!("{amount} tokens") }
 }
 
 fn ask_who_passes(sheet: &Sheet<'_>, topics: Topics<'_>) -> Result<Exercise> {

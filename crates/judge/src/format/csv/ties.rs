@@ -7,11 +7,11 @@
 //! history, and [`OwnOrder`](crate::OwnOrder) has that of the others.
 
 use super::times::{ONE, Time};
-use crate::budget::with_commas;
 use crate::format::Ties;
 use crate::format::jepsen::TICK;
 use crate::graph::sort_by_key;
 use crate::{Action, History, Operation, Outcome};
+use english::thousands;
 use std::collections::BTreeMap;
 
 /// A call or a return. The order of the fields puts a process's events at one time in its own order.
@@ -150,6 +150,6 @@ pub fn note(ties: usize) -> String {
         "Times at which one process returns and another calls: {}. Those operations count as \
          concurrent, as in Porcupine. If the return always came first, add the first line \
          “# ties: ordered” (--ties ordered).",
-        with_commas(ties as u64)
+        thousands(ties as u64)
     )
 }

@@ -7,12 +7,12 @@ use super::audit::Audit;
 use super::event::Event;
 use super::pairing::Pairing;
 use crate::Value;
-use crate::budget::with_commas;
 use crate::format::builder::Builder;
 use crate::format::context::Fault;
 use crate::format::edn;
 use crate::history::abbreviate;
 use crate::suspicion::Change;
+use english::thousands;
 
 /// How many of the skipped processes a note names.
 const NAMES_MAX: usize = 5;
@@ -99,11 +99,11 @@ impl<'a> Clients<'a> {
             builder.notes.push(format!(
                 "Events skipped because their process ({}) is not a numbered client: {}.",
                 self.skipped_processes.join(", "),
-                with_commas(self.skipped_events)
+                thousands(self.skipped_events)
             ));
         }
         if self.skipped_lines > 0 {
-            let count = with_commas(self.skipped_lines);
+            let count = thousands(self.skipped_lines);
             builder.notes.push(format!("Lines skipped because they are not events: {count}."));
         }
         let result = std::mem::take(&mut self.named).into_iter().try_for_each(|event| {

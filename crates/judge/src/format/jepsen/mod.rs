@@ -12,9 +12,9 @@ pub use notation::split_columns;
 
 use super::builder::{Builder, guess_type};
 use super::{Format, NilReads, Order};
-use crate::budget::with_commas;
 use crate::{Action, DataType, Outcome, Value};
 use clients::Clients;
+use english::thousands;
 
 /// The time between two events, which leaves room to drag an operation between them.
 pub const TICK: u64 = 10;
@@ -78,7 +78,7 @@ fn ignore_nil_reads(builder: &mut Builder<'_>) {
         builder.notes.push(format!(
             "Reads of nil ignored, as in Knossos: {}. To check them too, add the first line \
              “; nil reads: empty” (--nil-reads empty).",
-            with_commas(count)
+            thousands(count)
         ));
     }
 }

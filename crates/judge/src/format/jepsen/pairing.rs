@@ -3,7 +3,6 @@
 use super::TICK;
 use super::audit::is_dismissed;
 use super::event::{Event, Field, has_result, is_transaction};
-use crate::budget::with_commas;
 use crate::format::builder::{Builder, DEFAULT_KEY, needs_argument};
 use crate::format::csv::spell_time;
 use crate::format::extras::Extra;
@@ -14,6 +13,7 @@ use crate::interner::{Interner, entry};
 use crate::suspicion::Change;
 use crate::workloads::Workload;
 use crate::{Action, Operation, Outcome, Value};
+use english::thousands;
 
 /// Bounds the work on an event with very many fields.
 const FIELDS_COMPARED: usize = 100;
@@ -156,7 +156,7 @@ impl<'a> Pairing<'a> {
             (self.remarks, "Events of type :info that complete no operation, skipped"),
             (blank, "Reads that succeeded without a :value, read as nil"),
         ] {
-            builder.notes.extend((count > 0).then(|| format!("{what}: {}.", with_commas(count))));
+            builder.notes.extend((count > 0).then(|| format!("{what}: {}.", thousands(count))));
         }
         if let Some(says) = &self.contradiction {
             builder.suspect(says.clone(), Change::UNKNOWN);

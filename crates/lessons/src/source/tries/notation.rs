@@ -1,5 +1,5 @@
 //! The notation of tries and of recorded ways: `fence=on; crash leader; ask 1 read`.
-//! `docs/lesson-format.md` lists its steps.
+//! `docs/experiments.md` lists its steps.
 
 use super::step::{Kind, Message, Move, Setting, Step};
 use crate::source::mistake::unknown;

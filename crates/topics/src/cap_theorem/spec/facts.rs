@@ -5,11 +5,12 @@ use crate::cap_theorem::params::{self, ANTI_ENTROPY, Asks, first_with_clients};
 use crate::cap_theorem::rules::clients::Client;
 use crate::cap_theorem::state::Command;
 use crate::cap_theorem::versions::Versions;
-use crate::common::text::{plural, whole_ms};
+use crate::common::text::whole_ms;
 use engine::sim::{
     Access, Acted, Bindings, Choice, Cluster, Commands as _, Fact, NodeId, Observation, Operation,
     Outcome, list,
 };
+use english::plural;
 
 pub type Seen<'a> = Observation<'a, ReplicatedRegister>;
 
@@ -223,7 +224,7 @@ fn no_answer(seen: &Seen<'_>) -> Option<Bindings> {
 
 /// "node 0", "nodes 0, 1".
 fn named(nodes: &[NodeId]) -> String {
-    format!("{} {}", plural(nodes.len(), "node"), list(nodes, ""))
+    format!("{} {}", plural(nodes.len() as u64, "node"), list(nodes, ""))
 }
 
 /// Two replicas that are up and hold different values.

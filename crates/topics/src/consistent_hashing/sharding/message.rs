@@ -1,10 +1,10 @@
 //! What nodes send each other, and what clients ask.
 
 use super::state::{DiskId, Record, Version, View};
-use crate::common::text::plural;
 use engine::sim::{
     ArgumentKind, CommandId, Commands, MessageKind, Messages, NodeId, Request, Tone, list,
 };
+use english::plural;
 use std::rc::Rc;
 
 /// What clients ask.
@@ -256,5 +256,5 @@ pub fn op_in_words(op: &Op) -> String {
 }
 
 fn keys_in_words(keys: impl ExactSizeIterator<Item = u16>) -> String {
-    format!("{} {}", plural(keys.len(), "key"), list(keys, ""))
+    format!("{} {}", plural(keys.len() as u64, "key"), list(keys, ""))
 }

@@ -1,7 +1,8 @@
 //! Finds the events of a log by a regular expression, as ShiViz does: its own, or that of a common
 //! logger. Lines that do not match are skipped and counted.
 
-use super::{Log, Record, first_execution, is_pattern, plural, read_clock, to_run};
+use super::{Log, Record, first_execution, is_pattern, read_clock, to_run};
+use crate::common::text::several;
 use engine::sim::ImportedRun;
 use regex_lite::{Regex, RegexBuilder};
 
@@ -157,8 +158,8 @@ fn find<'a>(execution: Part<'a>, pattern: &Regex) -> Result<Log<'a>, String> {
     }
     skip(rest, is_inside_line(end), true);
     let remark = skipped.first().map(|first| {
-        let (count, plural) = (skipped.len(), plural(skipped.len()));
-        format!("skipped {count} line{plural} outside any event, starting with line {first}")
+        let lines = several(skipped.len(), "line");
+        format!("skipped {lines} outside any event, starting with line {first}")
     });
     Ok(Log { records, remarks: remark.into_iter().collect() })
 }

@@ -8,7 +8,7 @@ use super::rules::coming_allowed_us;
 use super::spec::{self, Story};
 use super::watch::{Heard, Watch};
 use super::{Heartbeats, Memory, Timer};
-use crate::common::text::{ms_or_seconds, percent, plural};
+use crate::common::text::{ms_or_seconds, percent};
 use crate::failure_detectors::accrual::phi;
 use crate::failure_detectors::{classes, show};
 use engine::check::statistics::Histogram;
@@ -20,6 +20,7 @@ use engine::sim::{
     LedgerRow, Liveness, NodeId, NodeView, Observe, Params, PlainName, Point, Role, Scale, Series,
     Tone, Trace, Transition, Tuning,
 };
+use english::plural;
 use scene::earlier_threshold;
 
 impl Observe for Heartbeats {
@@ -322,7 +323,7 @@ fn other_timeouts(observer: Option<&Observer<'_>>) -> Series {
     Series {
         title: "Other timeouts",
         caption: "How often a fixed timeout would have been wrong with the heartbeats of this run. A longer timeout detects crashes later.",
-        says: format!("{} {} between heartbeats.", number(total), plural(total as usize, "gap")),
+        says: format!("{} {} between heartbeats.", number(total), plural(total as u64, "gap")),
         across: Scale { label: "timeout", unit: "ms", log: false, least: Some((0.0, 200.0)) },
         upwards: Scale {
             label: "mistakes per minute and node",

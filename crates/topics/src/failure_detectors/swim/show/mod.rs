@@ -6,7 +6,6 @@ mod scene;
 use super::params::HELPERS;
 use super::spec::{self, Story, probes};
 use super::{Answer, Disk, Memory, Probe, Swim, Timer};
-use crate::common::text::plural;
 use crate::failure_detectors::quality::{false_alarm, first_probe};
 use crate::failure_detectors::show;
 use engine::sim::free_play::FreePlay;
@@ -17,6 +16,7 @@ use engine::sim::{
     LedgerRow, Liveness, NodeId, NodeView, Observe, Params, PlainName, Point, Role, Scale, Series,
     Tone, Trace, Transition, Tuning, list,
 };
+use english::plural;
 
 impl Observe for Swim {
     const TUNING: Tuning = super::params::TUNING;
@@ -117,7 +117,7 @@ fn false_alarms(cluster: &Cluster<'_, Swim>) -> Series {
         says: format!(
             "{} {} so far, of which {failed} failed.",
             number(probes.into()),
-            plural(probes as usize, "probe")
+            plural(probes as u64, "probe")
         ),
         across: Scale { label: "messages lost", unit: "%", ..Scale::default() },
         upwards: Scale {
