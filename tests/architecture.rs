@@ -11,12 +11,18 @@ use std::path::{Path, PathBuf};
 /// Crates that only a page can use.
 const WEB_CRATES: [&str; 6] = ["yew", "web-sys", "js-sys", "wasm-bindgen", "gloo", "getrandom"];
 /// Names of algorithms and of their modules that are also names of things on a page.
-const ALSO_SOMETHING_ELSE: [&str; 4] = ["chain", "common", "ring", "store"];
+const ALSO_SOMETHING_ELSE: [&str; 8] =
+    ["chain", "common", "orders", "page", "replay", "ring", "store", "versions"];
 /// Names of algorithms that are also what the history panel is about.
 const JUDGED: [&str; 3] = ["consistency", "isolation", "transactions"];
 
 /// The folders of `src/ui`. Each uses only those before it.
 const LAYERS: [&str; 5] = ["browser", "widgets", "pictures", "playground", "pages"];
+
+/// The parts of an algorithm that know no screen (docs/algorithms.md).
+const WITHOUT_SCREEN: [&str; 3] = ["rules", "params", "spec"];
+/// The types of what an algorithm promises.
+const PROMISES: [&str; 4] = ["Invariant", "Liveness", "Assumption", "Fact"];
 
 /// The playground's grid and its parts.
 const PARTS: &str = ".pg-body #pg-body .pg-title .briefs .pg-picture .pg-below .pg-hosted \
@@ -41,6 +47,15 @@ impl Source {
     }
     fn complaint(&self, what: impl std::fmt::Display) -> String {
         format!("{} {what}", self.path.display())
+    }
+    /// Whether the file is the module of this name, or lies within it.
+    fn is_in(&self, module: &str) -> bool {
+        self.path.with_extension("").iter().any(|part| part == module)
+    }
+    /// The text without its lines of comment.
+    fn code(&self) -> String {
+        let lines = self.text.split_inclusive('\n');
+        lines.filter(|line| !line.trim_start().starts_with("//")).collect()
     }
 }
 
@@ -104,6 +119,34 @@ fn leaves_the_controller_alone(source: &Source) -> Vec<String> {
         .collect()
 }
 
+fn rules_and_spec_leave_show_alone(source: &Source) -> Vec<String> {
+    let code = source.code();
+    let imports = code.split(';').filter_map(|statement| Some(statement.split_once("use ")?.1));
+    let mut imported = imports.flat_map(|import| import.split([':', '{', '}', ',', '\n']));
+    let uses_show = code.contains("show::") || imported.any(|name| name.trim() == "show");
+    let is_without_screen = WITHOUT_SCREEN.iter().any(|part| source.is_in(part));
+    let complaint = "uses `show`: move what it needs out of there";
+    (is_without_screen && uses_show).then(|| source.complaint(complaint)).into_iter().collect()
+}
+
+fn show_defines_no_promise(source: &Source) -> Vec<String> {
+    if !source.is_in("show") {
+        return Vec::new();
+    }
+
+    let code = source.code();
+    let is_made = |name: &&str| {
+        code.match_indices(name).any(|(at, _)| {
+            let rest = &code[at + name.len()..];
+            let starts_a_word = !code[..at].ends_with(char::is_alphanumeric);
+            starts_a_word && (rest.starts_with("::") || rest.starts_with(" {"))
+        })
+    };
+    let made = PROMISES.into_iter().filter(is_made);
+    made.map(|name| source.complaint(format!("defines `{name}`s, which belong in `spec`")))
+        .collect()
+}
+
 /// Identifiers of all algorithms, and the folders in which they are.
 fn algorithm_names() -> Vec<String> {
     let entries = TOPICS.iter().flat_map(|topic| topic.algorithms);
@@ -113,6 +156,7 @@ fn algorithm_names() -> Vec<String> {
         names.extend(folders.map(|name| name.to_string_lossy().into_owned()));
     }
     names.retain(|name| !ALSO_SOMETHING_ELSE.contains(&name.as_str()));
+    names.retain(|name| name != "show" && !WITHOUT_SCREEN.contains(&name.as_str()));
     names.sort();
     names.dedup();
     names
@@ -310,6 +354,16 @@ fn what_paces_and_tells_a_run_knows_no_controller() {
 }
 
 #[test]
+fn an_algorithms_rules_and_spec_know_no_screen() {
+    hold(rules_and_spec_leave_show_alone, &["crates/topics/src"], ".rs");
+}
+
+#[test]
+fn an_algorithms_promises_are_apart_from_what_draws_it() {
+    hold(show_defines_no_promise, &["crates/topics/src"], ".rs");
+}
+
+#[test]
 fn the_user_interface_knows_no_algorithm_by_name() {
     hold(the_page_names_no_algorithm, &["src/ui", "crates/presenter"], ".rs");
 }
@@ -366,7 +420,14 @@ fn no_style_is_inline() {
 
 #[test]
 fn each_rule_notices_what_it_is_there_for() {
-    let broken: [(Rule, &str, &str); 19] = [
+    let broken: [(Rule, &str, &str); 26] = [
+        (rules_and_spec_leave_show_alone, "ring/rules.rs", "use super::show::scene::awaited;"),
+        (rules_and_spec_leave_show_alone, "ring/spec/facts.rs", "use crate::ring::{Ring, show};"),
+        (rules_and_spec_leave_show_alone, "ring/params.rs", "let most = super::show::CELLS_MAX;"),
+        (show_defines_no_promise, "ring/show.rs", "&[Invariant { name, sentence, check }]"),
+        (show_defines_no_promise, "ring/show/mod.rs", "&[Fact::detail(name, says, check)]"),
+        (show_defines_no_promise, "ring/show/mod.rs", "&[Liveness::new(name, says, us, check)]"),
+        (show_defines_no_promise, "ring/show/scene.rs", "&[Assumption::durable_disks(source)]"),
         (leaves_the_controller_alone, "director/mod.rs", "use crate::controller::Session;"),
         (imports_run_one_way, "src/ui/pictures/mod.rs", "use crate::ui::playground::tabs;"),
         (web_crates_stay_in_the_page, "crates/scenario/Cargo.toml", "web-sys = \"0.3\""),
