@@ -16,6 +16,8 @@ use std::path::Path;
 
 const STORE: &str = "08-leader-election/raft-store";
 const RAFT_LOG: &str = "26-raft-log";
+const FAILS_CLOSED: &str =
+    "waiting: The store doesn't answer in time, and the gateways fail closed.";
 const CHORD: u8 = topics::chord::TOPIC.number;
 
 struct Picture {
@@ -39,7 +41,7 @@ impl Picture {
         let promise = read_promise(&root, slug, name, &scenario).unwrap();
         Picture { promise, run: scenario.timeline().unwrap() }
     }
-    /// A file of `cases/`, played in the lesson with this folder.
+    /// A file of `cases/`, played in the lesson with this folder. It may continue one of its scenarios.
     fn of_file(slug: &str, name: &str) -> Self {
         let repo = Path::new(env!("CARGO_MANIFEST_DIR"));
         let file = format!("tests/stress/cases/{name}.toml");
@@ -47,7 +49,13 @@ impl Picture {
         let number = path::owners().find(|stop| stop.slug == slug).unwrap().number;
 
         let mut mistakes = Mistakes::default();
-        let files = [(name.to_owned(), file, text)];
+        let scenarios =
+            std::fs::read_dir(repo.join("lessons").join(slug).join("scenarios")).unwrap();
+        let scenarios = scenarios.map(|entry| entry.unwrap().path()).map(|path| {
+            let id = path.file_stem().unwrap().to_string_lossy().into_owned();
+            (id, path.display().to_string(), std::fs::read_to_string(path).unwrap())
+        });
+        let files: Vec<_> = scenarios.chain([(name.to_owned(), file, text)]).collect();
         let scripts = script::read_all(topics::topic(number).unwrap(), &files, &mut mistakes);
         assert!(mistakes.0.is_empty(), "{mistakes}");
 
@@ -133,7 +141,7 @@ fn consensus_goes_on_with_a_majority_and_waits_without_one() {
         }
         let mut picture = Picture::of(lesson, name);
         picture.at(0).then(Partition(vec![0, 0, 1, 1, 2]));
-        assert_eq!(picture.at(20_000).line(), "waiting: No side has a majority.", "{name}");
+        assert_eq!(picture.at(20_000).line(), "waiting: No side has a quorum.", "{name}");
         let Verdict::Waiting(sentence, _) = picture.verdict() else { panic!("it waits") };
         assert_eq!(sentence, picture.promise.as_ref().unwrap().holds);
         assert_eq!(picture.then(Heal).state(), "waiting", "the repair alone does no work");
@@ -408,4 +416,55 @@ fn chord_does_not_miss_a_node_that_never_joined() {
     let mut picture = Picture::of(CHORD, "spare");
     assert_eq!(picture.at(10).then(Crash(NodeId(5))).at(3_000).state(), "holds");
     assert!(matches!(picture.then(Crash(NodeId(4))).verdict(), Verdict::NotPromised(_)));
+}
+
+/// Each file's note says what is so in its run.
+#[test]
+fn the_picture_blames_no_harmless_fault_and_is_green_only_while_work_succeeds() {
+    let mut wrong = Vec::new();
+    for (name, seconds, line) in [
+        ("00-one-shop-never-paid", 10, "waiting: A shop is cut off from the bank."),
+        (
+            "04-far-coordinator-always-fails",
+            6,
+            "waiting: No write request at node 4 has succeeded for 5 s.",
+        ),
+        (
+            "06-lost-event-unused-link-blamed",
+            6,
+            "waiting: An event was lost, and nobody resends it.",
+        ),
+        ("06-sagas-done-unused-link-cut", 6, "holds: "),
+        (
+            "08-deaf-leader-follower-blamed",
+            8,
+            "waiting: The leader is heard, but hears no majority.",
+        ),
+        (
+            "08-lost-answers-called-all-messages",
+            8,
+            "waiting: No write request has succeeded for 7 s.",
+        ),
+        (
+            "09-lone-slow-client-never-writes",
+            20,
+            "waiting: The lock runs out within the two round trips before the work.",
+        ),
+        (
+            "10-slow-sync-dead-clock-blamed",
+            10,
+            "waiting: Exchanges take longer than the Sync interval.",
+        ),
+        ("16-split-dead-replica-blamed", 6, "waiting: An update can't cross the partition."),
+        ("18-slow-store-gateway-blamed", 6, FAILS_CLOSED),
+        ("18-slow-store-refuses-all", 6, FAILS_CLOSED),
+        ("19-open-breaker-dead-caller-blamed", 10, "waiting: Every breaker is still open."),
+    ] {
+        let lesson = path::owners().find(|stop| stop.slug.starts_with(&name[..3])).unwrap();
+        let said = Picture::of_file(lesson.slug, name).at(seconds * 1_000).line();
+        if !said.starts_with(line) {
+            wrong.push(format!("{name}: {said}"));
+        }
+    }
+    assert!(wrong.is_empty(), "{wrong:#?}");
 }

@@ -3,6 +3,7 @@
 //!
 //! With `--nocapture`, it prints what the picture said in each run.
 
+mod blame;
 mod stalls;
 
 use crate::parallel;

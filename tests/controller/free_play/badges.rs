@@ -30,5 +30,5 @@ fn a_quorum_is_no_use_if_the_only_proposer_is_cut_off_from_it() {
 fn a_request_that_a_healed_cut_has_lost_is_not_blamed_on_a_crash() {
     let steps = "+1; crash 2; partition 3; +500; heal; +1500";
     let why = why_waiting("02-consistency-models", "copies-converge", steps);
-    assert_eq!(why, "a request from before the repair hasn't succeeded");
+    assert_eq!(why, "a client's request hangs");
 }

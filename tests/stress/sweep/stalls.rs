@@ -1,5 +1,5 @@
 //! The sweep's subjects under faults that stall them. Steady requests may turn the picture green only
-//! if work gets done, a long timer may not keep it green, and a cause may not give way to a symptom.
+//! if work gets done, and a long timer may not keep it green.
 
 use super::{CLIENT, EVENTS_MAX, LOOKS, Subject, Watched, Work, suggested_call, sweep_all};
 use crate::pictures::timeline;
@@ -24,20 +24,17 @@ const LONG_MS: i64 = 8_000;
 const GRACE_US: u64 = 3_000_000;
 /// A reason with these words says what is missing, and not why.
 const SYMPTOMS: &[&str] = &[
-    "has no answer",
-    "isn't finished yet",
-    "lost or slow",
+    "has succeeded for",
+    "still unfinished",
     "loses the lock",
     "after another",
     "hangs",
     "can't go on",
     "servers out",
 ];
-/// A cause with these words ends by itself, and may leave a symptom behind.
-const PASSING: &[&str] = &["no leader", "no node leads", "no running node is the coordinator"];
 /// Commands that end a stall instead of asking for work: a service gets its speed back, and nodes
 /// that each delete an entry agree without gossip.
-const REPAIRS: &[(&str, &str)] = &[("service-chain", "speed"), ("epidemic", "delete")];
+pub(super) const REPAIRS: &[(&str, &str)] = &[("service-chain", "speed"), ("epidemic", "delete")];
 
 /// Something that is done to a run, and its name.
 type Named = (String, Vec<Timed>);
@@ -76,23 +73,7 @@ fn restarted(faults: &[Named]) -> Vec<Named> {
 }
 
 impl Watched {
-    /// The first symptom that took the place of a cause which had not ended.
-    fn lost_cause(&self, lasts_us: u64) -> Option<String> {
-        let faults = self.run.journal().iter();
-        let faults = faults.filter(|entry| !matches!(entry.what, Do(Choice::Command { .. })));
-        let last_us = faults.map(|entry| entry.at.time_us).max().unwrap_or(0);
-
-        let since = self.said.windows(2).skip((last_us * LOOKS / lasts_us) as usize);
-        since.map(|looks| (&looks[0].0, &looks[1].0)).find_map(|looks| {
-            let (Some(Verdict::Waiting(_, was)), Some(Verdict::Waiting(_, is))) = looks else {
-                return None;
-            };
-            let is_cause = !is_symptom(was) && !PASSING.iter().any(|words| was.contains(words));
-            (is_cause && is_symptom(is)).then(|| format!("“{was}” gives way to “{is}”"))
-        })
-    }
-
-    fn has_open_job(&self) -> bool {
+    pub(super) fn has_open_job(&self) -> bool {
         let mut jobs = self.run.promises().into_iter().filter(|one| one.within_us.is_some());
         jobs.any(|job| matches!(job.standing, Standing::Waiting | Standing::Stuck { .. }))
     }
@@ -104,7 +85,7 @@ impl Watched {
 
 impl Subject {
     /// One request of a kind to each node, once for each look from `from_us` on.
-    fn steadily(&self, call: &CommandCall, from_us: u64) -> Vec<Timed> {
+    pub(super) fn steadily(&self, call: &CommandCall, from_us: u64) -> Vec<Timed> {
         let looks = (0..LOOKS).map(|look| self.lasts_us * (2 * look + 1) / (2 * LOOKS));
         let nodes = (0..self.setup.nodes.min(ASKED_MAX)).map(NodeId);
         let all = looks
@@ -195,7 +176,7 @@ impl Subject {
     }
 
     /// When a run got work done. A node's answer from its own state is work only if that is the job.
-    fn real_work_us(&self, run: &Watched) -> Vec<u64> {
+    pub(super) fn real_work_us(&self, run: &Watched) -> Vec<u64> {
         let [Work::Request(call)] = &self.work[..] else { return run.work_us.clone() };
         let requests = run.run.clock().world().operations().iter();
         let served = requests.filter_map(|request| match request.done {
@@ -211,7 +192,7 @@ impl Subject {
     /// Plays a run, and if it stalls, plays it again with steady requests of each kind.
     fn ask_steadily(&self, name: &str, steps: &[Timed], report: &mut Report) {
         let alone = self.play(&self.setup, steps.to_vec(), self.lasts_us);
-        report.note(name, &alone, alone.lost_cause(self.lasts_us));
+        report.note(name, &alone, None);
         if !alone.is_waiting() {
             return;
         }
@@ -226,8 +207,7 @@ impl Subject {
             let asked = self.play(&self.setup, steps, self.lasts_us);
             let has_worked = self.real_work_us(&asked).iter().any(|time_us| *time_us > from_us);
             let wrong = (asked.is_green() && !has_worked)
-                .then(|| "green, but no work gets done".to_owned())
-                .or_else(|| asked.lost_cause(self.lasts_us));
+                .then(|| "green, but no work gets done".to_owned());
             report.note(&format!("{name}, steady {}", spec.name), &asked, wrong);
         }
     }
@@ -331,8 +311,7 @@ impl Subject {
             let is_given_up = !goes_on && run.work_since(time_us) == 0 && !run.has_open_job();
             let is_wanted = !is_given_up && !has_lost_its_clients(run.run.clock().world());
             let wrong = (is_wanted && pause_us > 2 * usual_us + GRACE_US)
-                .then(|| format!("green for {} ms without work", pause_us / 1_000))
-                .or_else(|| run.lost_cause(self.lasts_us));
+                .then(|| format!("green for {} ms without work", pause_us / 1_000));
             report.note(&format!("{name}, {fault_name}"), &run, wrong);
         }
     }

@@ -63,7 +63,7 @@ fn a_run_by_hand_waits_once_no_vote_can_arrive() {
 fn a_message_waits_at_a_cut_and_arrives_once_after_the_heal() {
     let mut played = run("ben-or").at(1, partition(&[0, 1, 2])).play_s(5);
     assert_eq!(played.world().arrivals(), 0);
-    assert_eq!(played.0.why_waiting().as_deref(), Some("the network is split"));
+    assert_eq!(played.0.why_waiting().as_deref(), Some("a node lacks the votes to go on"));
     // One is held back meanwhile, and stays so.
     let held = played.hold(0, 1);
     played.heal().run_ms(5_000).happens("all-decided");

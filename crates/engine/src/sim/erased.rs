@@ -122,6 +122,10 @@ pub trait Algorithm: Sync {
     fn is_vital(&self, _world: &World, _node: NodeId) -> bool {
         false
     }
+    /// [`Observe::exchange`](super::Observe::exchange).
+    fn exchange(&self, _payload: &dyn Payload) -> Option<super::Exchange> {
+        None
+    }
     /// [`Observe::shortfall`](super::Observe::shortfall).
     fn shortfall(&self, _world: &World) -> Option<String> {
         None

@@ -65,7 +65,7 @@ pub use observe::{
 pub use params::{
     Choices, Duration, Number, ParamKind, ParamSpec, Params, Protects, Switch, joined,
 };
-pub use promise::{Assumption, Liveness, PromiseState, Standing};
+pub use promise::{Assumption, Exchange, Liveness, PromiseState, Standing};
 pub use protocol::{Commands, Context, Messages, Never, Node, Protocol, TimerArgument, Timers};
 pub use timeline::{Position, Timeline};
 pub use trace::{Event, EventMark, Fired, Loss, Mark, MarkKind, Record, Trace, Violation};

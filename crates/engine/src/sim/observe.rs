@@ -123,6 +123,11 @@ pub trait Observe: Protocol {
     fn is_vital(_cluster: &Cluster<'_, Self>, _node: NodeId) -> bool {
         false
     }
+    /// A message's part in the work, for clients that ask by themselves. The picture waits while one
+    /// of them keeps asking and gets nothing.
+    fn exchange(_message: &Self::Message) -> Option<super::Exchange> {
+        None
+    }
     /// What is wrong at present and may pass, as a sentence without its period: "The wait is over its
     /// target". The picture says this instead of a promise that holds. Unlike an invariant, it is not
     /// asked after every step, so it may be costly.

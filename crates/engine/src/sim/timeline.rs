@@ -222,8 +222,8 @@ impl Timeline {
         let (all, steps) = (&self.record.violations, self.step_count());
         all.get(..all.partition_point(|violation| violation.step < steps)).unwrap_or_default()
     }
-    /// Why nothing is getting done at present, as a clause: "the only server is down". `None` if the
-    /// system is doing its job or has none. In a run by hand, only the algorithm's own reasons count.
+    /// Why nothing is getting done at present, as a clause: the algorithm's reason, or else what was
+    /// seen. `None` if the system is doing its job or has none. In a run by hand, only reasons count.
     pub fn why_waiting(&self) -> Option<String> {
         self.pulse.why_waiting(&self.clock)
     }
@@ -291,14 +291,13 @@ impl Timeline {
     }
 
     fn after_step(&mut self) {
-        if let Some(event) = self.record.trace.last() {
-            self.pulse.take_in(&self.clock, event);
-        }
         let steps = self.step_count();
         let fired = &self.record.fired;
         let earlier = fired.partition_point(|fired| fired.step + 1 < steps);
         let by_now = fired.partition_point(|fired| fired.step < steps);
-        self.pulse.take_in_facts(self.clock.world(), &fired[earlier..by_now]);
+        if let Some(event) = self.record.trace.last() {
+            self.pulse.take_in(&self.clock, event, &fired[earlier..by_now]);
+        }
         self.follower.take_in(&self.clock, &self.record);
         if steps.is_multiple_of(self.spacing)
             && self.snapshots.last().is_none_or(|last| last.clock.world().steps() < steps)

@@ -5,8 +5,8 @@ use crate::sim::free_play::{Aftermath, Sequel, Work};
 use crate::sim::observe::{Broken, Cluster, Cuts, Holders, Observation, Observe, Transition};
 use crate::sim::protocol::{Commands, Context, Messages, Node, Timers};
 use crate::sim::{
-    Bindings, CommandCall, CommandSpec, EventMark, NodeId, ParamSpec, Params, Step, Trace, World,
-    limits, observe,
+    Bindings, CommandCall, CommandSpec, EventMark, Exchange, NodeId, ParamSpec, Params, Step,
+    Trace, World, limits, observe,
 };
 use crate::view::scene::{Gauge, Scene, Staging};
 use crate::view::{
@@ -337,6 +337,10 @@ impl<P: Observe> Algorithm for Erased<P> {
 
     fn is_vital(&self, world: &World, node: NodeId) -> bool {
         P::is_vital(&Cluster::new(world), node)
+    }
+
+    fn exchange(&self, payload: &dyn Payload) -> Option<Exchange> {
+        payload.downcast_ref().and_then(P::exchange)
     }
 
     fn shortfall(&self, world: &World) -> Option<String> {

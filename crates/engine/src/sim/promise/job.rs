@@ -1,158 +1,151 @@
-//! How long one job has gone without progress, and whether that is long enough to tell the reader.
+//! How long the job of a promise has gone without progress, and when it last succeeded.
 
-use super::{Liveness, Standing, fault};
-use crate::sim::{Clock, World};
+use super::patience::{Patience, SECOND_US, is_fault_or_repair, seconds};
+use super::{Liveness, fault, requests};
+use crate::sim::{Choice, Clock, Event, Status, World};
 
-/// A job that a fault holds up is waiting after its allowed time divided by this.
+/// A job that its promise no longer covers gets the allowed time divided by this.
 const SHARE: u64 = 10;
-/// A request or a message is waiting after this many microseconds, unless its promise allows little.
-pub(super) const PATIENCE_US: u64 = 1_000_000;
-/// Work that needs no timer shows progress within this many round trips.
-const TRIPS: u64 = 4;
 
-/// What the reader has done in a step.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Touch {
-    /// Made a request. `served_us` is when one was last carried out.
-    Request { served_us: u64 },
-    /// Stopped a node, a link, or a message, or repaired that.
-    Fault,
-    /// Anything else, such as a new setting.
-    Other,
-}
-
-/// What a run has shown of the job of one promise of progress.
 #[derive(Clone, Copy, Default)]
 pub(super) struct Job {
-    /// Since when it is open, if it is.
-    pub(super) open_us: Option<u64>,
-    /// Since when a fault lasts that its promise does not cover.
-    hindered_us: Option<u64>,
-    /// Whether it has been waiting. Then it waits until it is done, and not just until a repair.
-    pub(super) is_late: bool,
-    /// The longest that it has taken without help from the reader, in microseconds.
+    /// Since when it is open without progress, and when that becomes a stall. Only progress moves
+    /// the second time past a stall, so neither a repair nor a further fault ends one.
+    still: Option<(u64, u64)>,
+    /// The longest that it has stood still without a stall, in microseconds.
     usual_us: u64,
-    /// How often it has been tried since it last succeeded.
-    pub(super) tries: u32,
-    /// When it last made progress.
-    moved_us: u64,
-    /// When its time last started again.
-    renewed_us: u64,
-    /// The time of the last intervention, a request included.
-    touched_us: u64,
+    /// Whether a fault lasts that its promise does not cover.
+    is_hindered: bool,
     /// The time of the last fault, until the job has got over it.
     struck_us: Option<u64>,
+    /// The times of its last success, and of the one before.
+    succeeded_us: [Option<u64>; 2],
+    /// How often it has been tried since it last succeeded.
+    pub(super) tries: u32,
 }
 
 impl Job {
     /// Takes in a fact that has just come true.
     pub(super) fn take_in_fact(&mut self, of: &Liveness, fact: &'static str, now_us: u64) {
-        if of.in_vain.done.contains(&fact) {
+        if of.successes().contains(&fact) {
+            self.succeeded_us = [Some(now_us), self.succeeded_us[0]];
             self.tries = 0;
-        } else if of.in_vain.tried.contains(&fact) {
+        } else if of.tried.contains(&fact) {
             self.tries = self.tries.saturating_add(1);
         }
-        if of.progress.is_some_and(|facts| facts.contains(&fact)) {
+        if of.progress.contains(&fact) {
             self.advance(now_us);
         }
     }
 
-    /// Takes in what the reader has just done, before the step's effect on the job.
-    pub(super) fn touch(&mut self, of: &Liveness, clock: &Clock, touch: Touch, trip_us: u64) {
+    /// Takes in the step that the clock has just made.
+    pub(super) fn take_in(
+        &mut self,
+        of: &Liveness,
+        is_open: bool,
+        clock: &Clock,
+        event: &Event,
+        patience: &Patience,
+    ) {
         let world = clock.world();
-        if let Touch::Request { served_us } = touch {
-            self.credit_progress(of, served_us);
+        let now_us = world.now_us();
+        if event.by_hand {
+            self.is_hindered = of.is_exceeded(world);
+            self.take_in_move(of, world, event);
         }
-        self.is_late |= !clock.is_manual()
-            && (self.is_held_up(of, world)
-                || self.is_blocked(of, world)
-                || self.is_overdue(of, world)
-                || self.is_behind_a_timer(of, world, trip_us));
-
-        self.touched_us = world.now_us();
-        if !matches!(touch, Touch::Request { .. }) {
-            self.renewed_us = world.now_us();
-        }
-        if touch == Touch::Fault {
-            self.struck_us = Some(world.now_us());
+        if clock.is_manual() || (!is_open && event.by_hand) {
+            self.still = None;
+        } else if is_open {
+            let (since_us, due_us) = self.still.unwrap_or((now_us, u64::MAX));
+            let left_us = self.patience_us(of, clock, patience, since_us);
+            self.still = Some((since_us, due_us.min(now_us.saturating_add(left_us))));
+        } else if self.still.is_some() {
+            self.advance(now_us);
         }
     }
 
-    /// New requests can keep a job open although it moves. So its time then counts from its last
-    /// progress. The request itself earns it nothing.
-    fn credit_progress(&mut self, of: &Liveness, served_us: u64) {
-        if of.progress.is_none() {
-            self.advance(served_us);
-        } else if self.moved_us > self.renewed_us {
-            self.is_late = false;
+    fn take_in_move(&mut self, of: &Liveness, world: &World, event: &Event) {
+        if is_fault_or_repair(event) {
+            self.struck_us = Some(event.time_us);
         }
-        self.renewed_us = self.renewed_us.max(self.moved_us);
+        let Some((since_us, due_us)) = self.still else { return };
+        let is_stalled = event.time_us > due_us;
+        match event.choice() {
+            // New requests can keep a job open although it moves. An answer from a node's own state
+            // shows that only while nothing is wrong.
+            Some(Choice::Command { .. }) if of.progress.is_empty() => {
+                let is_well = !self.is_hindered && !is_stalled;
+                let served_us = requests::served_us(world, is_well);
+                if served_us > since_us {
+                    self.advance(served_us);
+                }
+            }
+            // The new setting may allow more time.
+            Some(Choice::Param { .. }) if !is_stalled => self.still = Some((since_us, u64::MAX)),
+            _ => {}
+        }
     }
 
     fn advance(&mut self, time_us: u64) {
-        self.moved_us = self.moved_us.max(time_us);
+        if let Some((since_us, due_us)) = self.still.take()
+            && time_us <= due_us
+            && self.struck_us.is_none()
+        {
+            self.usual_us = self.usual_us.max(time_us - since_us);
+        }
         // What was already on its way at the fault says nothing about the time after it.
-        self.struck_us = self.struck_us.filter(|struck_us| time_us <= struck_us + PATIENCE_US);
+        self.struck_us = self.struck_us.filter(|struck_us| time_us <= struck_us + SECOND_US);
     }
 
-    /// Takes in the step that the clock has just made. `index` is the place of its promise.
-    pub(super) fn take_in(&mut self, of: &Liveness, index: usize, clock: &Clock, is_touched: bool) {
+    /// How much longer it may stand still from now on, at most.
+    fn patience_us(&self, of: &Liveness, clock: &Clock, patience: &Patience, since_us: u64) -> u64 {
         let world = clock.world();
-        let now_us = world.now_us();
-        let is_open = clock.progress(index) != Standing::Holds;
-        // A message can change who is needed, but that matters only to an open job.
-        if is_touched || (is_open && of.has_changing_members()) {
-            self.hindered_us = of.is_exceeded(world).then(|| self.hindered_us.unwrap_or(now_us));
+        let lapse = clock.lapses().iter().find(|lapse| lapse.promise == of.name && lapse.lasts());
+        // Settings that never promised it make it no job of a healthy system.
+        if !self.is_hindered && lapse.is_some_and(|lapse| lapse.step == 0) {
+            return u64::MAX;
         }
 
-        if let Some(open_us) = self.open_us.filter(|_| !is_open && !is_touched) {
-            if open_us >= self.touched_us {
-                self.usual_us = self.usual_us.max(now_us - open_us);
-            }
-            self.advance(now_us);
+        let mut most_us = of.within_us(world);
+        let has_lapsed = lapse.is_some_and(|lapse| since_us <= lapse.time_us);
+        if self.is_hindered || has_lapsed || is_frozen(world) {
+            most_us = most_us.min((most_us / SHARE).max(2 * self.usual_us));
         }
-        self.open_us = is_open.then(|| self.open_us.unwrap_or(now_us));
-        self.is_late &= is_open;
+        // The time that its promise allows is no measure here, since that grows with the timeouts.
+        if of.holds_up_work && self.struck_us.is_some() {
+            most_us = most_us.min(patience.brief_us(clock));
+        }
+        most_us
     }
 
-    /// Since when it is open and has had no new time.
-    pub(super) fn waits_since_us(&self) -> Option<u64> {
-        Some(self.open_us?.max(self.renewed_us))
+    /// What was seen, if it has stood still for too long.
+    pub(super) fn stall(&self, now_us: u64) -> Option<String> {
+        let (since_us, _) = self.still.filter(|(_, due_us)| now_us > *due_us)?;
+        Some(format!("the work is still unfinished after {}", seconds(now_us - since_us)))
     }
 
-    /// Whether a request has come since its time last started.
-    pub(super) fn was_asked_again(&self) -> bool {
-        self.waits_since_us().is_some_and(|since_us| self.touched_us > since_us)
+    /// When it last served a client. Mere progress, such as an election, does not.
+    pub(super) fn served_us(&self, of: &Liveness) -> Option<u64> {
+        self.succeeded_us[0].filter(|_| !of.done.is_empty())
     }
 
-    pub(super) fn is_held_up(&self, of: &Liveness, world: &World) -> bool {
-        let since_us = self.open_us.zip(self.hindered_us).map(|(open_us, us)| open_us.max(us));
-        since_us.is_some_and(|us| self.has_lasted(of, world, us))
+    /// Whether it has succeeded as things are now, and the next success is not yet overdue.
+    pub(super) fn is_succeeding(&self, of: &Liveness, clock: &Clock, patience: &Patience) -> bool {
+        let [Some(last_us), earlier_us] = self.succeeded_us else { return false };
+        let world = clock.world();
+        let brief_us = patience.brief_us(clock);
+        let earlier_us = earlier_us.filter(|earlier_us| *earlier_us > patience.changed_us);
+        let gap_us = earlier_us.map_or(0, |earlier_us| last_us - earlier_us);
+        let recent_us = (2 * gap_us).min(of.within_us(world)).max(brief_us);
+        last_us > patience.changed_us + brief_us && world.now_us() - last_us <= recent_us
     }
+}
 
-    /// Whether a lasting fault keeps it stuck by design.
-    pub(super) fn is_blocked(&self, of: &Liveness, world: &World) -> bool {
-        self.waits_since_us().is_some_and(|us| self.has_lasted(of, world, us))
-            && of.why_stuck(world).is_some()
-            && fault::lasting(world).is_some()
-    }
-
-    /// Unlike the promise's own time, this one does not start again with a request, or with a lost
-    /// or slow message.
-    pub(super) fn is_overdue(&self, of: &Liveness, world: &World) -> bool {
-        self.waits_since_us().is_some_and(|us| world.now_us() - us > of.within_us(world))
-    }
-
-    /// Whether it has stood still since a fault for longer than messages with this round trip explain.
-    /// The time that its promise allows is no measure here, since that grows with the timeouts.
-    pub(super) fn is_behind_a_timer(&self, of: &Liveness, world: &World, trip_us: u64) -> bool {
-        let Some((open_us, struck_us)) = self.open_us.zip(self.struck_us) else { return false };
-        let still_us = world.now_us() - open_us.max(struck_us).max(self.moved_us);
-        of.holds_up_work && still_us > PATIENCE_US.max(TRIPS * trip_us)
-    }
-
-    /// Whether the time since then is more than an ordinary delay.
-    pub(super) fn has_lasted(&self, of: &Liveness, world: &World, since_us: u64) -> bool {
-        world.now_us() - since_us > (of.within_us(world) / SHARE).max(2 * self.usual_us)
-    }
+/// Whether nothing can happen by itself any more.
+fn is_frozen(world: &World) -> bool {
+    let mut slots = fault::having(world, Status::Up).filter_map(|node| world.slot(node));
+    // At the first moment, some nodes have yet to start.
+    world.now_us() > 0
+        && world.in_flight_unordered().next().is_none()
+        && slots.all(|slot| slot.timers().next().is_none())
 }

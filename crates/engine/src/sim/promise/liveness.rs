@@ -8,6 +8,8 @@ const TRIPS: u64 = 10;
 
 /// Whether these nodes can do a job without the others.
 type Suffice = fn(&World, &[NodeId]) -> bool;
+/// A clause, if its condition holds.
+type Reason = fn(&World) -> Option<&'static str>;
 
 /// What a run has lately shown of a job: see [`Liveness::in_vain_when`].
 #[derive(Clone, Copy, Debug)]
@@ -19,16 +21,6 @@ pub struct Tries {
     pub fastest_trip_us: u64,
     /// The same on the slowest link.
     pub slowest_trip_us: u64,
-}
-
-/// How to tell that a job is tried in vain.
-#[derive(Clone, Copy, Debug)]
-pub(super) struct InVain {
-    /// The facts that each stand for one try.
-    pub(super) tried: &'static [&'static str],
-    /// The facts that stand for a success.
-    pub(super) done: &'static [&'static str],
-    pub(super) why: fn(&World, Tries) -> Option<&'static str>,
 }
 
 /// A promise of progress: once the faults have ended, a job is done within a stated time.
@@ -45,16 +37,21 @@ pub struct Liveness {
     within_us: Setting<u64>,
     /// `None` for [`answers`](Self::answers).
     is_done: Option<fn(&World) -> bool>,
-    why: fn(&World) -> Option<&'static str>,
+    why: Reason,
     down: Setting<u16>,
     suffice: Option<Suffice>,
     survives_cuts: bool,
-    behind: fn(&World) -> Option<&'static str>,
-    pub(super) in_vain: InVain,
-    /// The facts that stand for progress; `None` if any request does that is carried out.
-    pub(super) progress: Option<&'static [&'static str]>,
+    pub(super) behind: Reason,
+    pub(super) starved: Reason,
+    pub(super) in_vain: fn(&World, Tries) -> Option<&'static str>,
+    /// The facts that each stand for one try.
+    pub(super) tried: &'static [&'static str],
+    /// The facts that stand for a success, where progress is not enough.
+    pub(super) done: &'static [&'static str],
+    pub(super) progress: &'static [&'static str],
+    pub(super) refusals: &'static [&'static str],
     pub(super) holds_up_work: bool,
-    over: fn(&World) -> bool,
+    pub(super) over: fn(&World) -> bool,
 }
 
 impl Liveness {
@@ -81,14 +78,18 @@ impl Liveness {
             suffice: None,
             survives_cuts: false,
             behind: |_| None,
-            in_vain: InVain { tried: &[], done: &[], why: |_, _| None },
-            progress: None,
+            starved: |_| None,
+            in_vain: |_, _| None,
+            tried: &[],
+            done: &[],
+            progress: &[],
+            refusals: &[],
             holds_up_work: false,
             over: |_| false,
         }
     }
     /// Says why the algorithm is stuck by design, as a clause: "the coordinator is down". It is
-    /// asked once the time is up, even while a fault lasts.
+    /// asked once the time is up, even while a fault lasts, and once the work has stalled.
     pub const fn stuck_when(self, why: fn(&World) -> Option<&'static str>) -> Self {
         Liveness { why, ..self }
     }
@@ -108,10 +109,15 @@ impl Liveness {
     pub const fn despite_cut(self) -> Self {
         Liveness { survives_cuts: true, ..self }
     }
-    /// Says why the system is not doing its job although the promise is kept, as a clause: "a long
-    /// line has built up". It only makes the picture [wait](crate::sim::Timeline::why_waiting).
+    /// Says why no work can get done, as a clause: "there is no leader". It only makes the picture
+    /// [wait](crate::sim::Timeline::why_waiting), and recent [successes](Self::succeeds_with) overrule it.
     pub const fn behind_when(self, behind: fn(&World) -> Option<&'static str>) -> Self {
         Liveness { behind, ..self }
+    }
+    /// Says why some get nothing although others may be served, as a clause: "a client is cut off".
+    /// It only makes the picture wait. The others' successes do not overrule it.
+    pub const fn starved_when(self, starved: fn(&World) -> Option<&'static str>) -> Self {
+        Liveness { starved, ..self }
     }
     /// Says why work that begins and ends does not succeed, as a clause. Each fact in `tried` counts
     /// as one try, and each in `done` as a success. It only makes the picture wait.
@@ -121,13 +127,23 @@ impl Liveness {
         done: &'static [&'static str],
         why: fn(&World, Tries) -> Option<&'static str>,
     ) -> Self {
-        Liveness { in_vain: InVain { tried, done, why }, ..self }
+        Liveness { tried, done, in_vain: why, ..self }
     }
-    /// The facts that show the job's progress. While new requests keep the job open, the picture
-    /// counts its time from the last of them. Without this, any request that is carried out counts,
-    /// which is wrong where a node can answer one although the job stands still.
+    /// The facts that show the job's progress. While the job is open, the picture counts its time
+    /// from the last of them. Without this, any request that is carried out counts, which is wrong
+    /// where a node can answer one although the job stands still.
     pub const fn moves_with(self, facts: &'static [&'static str]) -> Self {
-        Liveness { progress: Some(facts), ..self }
+        Liveness { progress: facts, ..self }
+    }
+    /// The facts that show a client served. Without this, or those of
+    /// [`in_vain_when`](Self::in_vain_when), each fact of [progress](Self::moves_with) is a success.
+    pub const fn succeeds_with(self, done: &'static [&'static str]) -> Self {
+        Liveness { done, ..self }
+    }
+    /// The [refusals](crate::sim::Outcome::Refused) that are answers, such as "there is no such key".
+    /// Any other that takes time is a failure.
+    pub const fn rightly_refusing(self, refusals: &'static [&'static str]) -> Self {
+        Liveness { refusals, ..self }
     }
     /// No work gets done while the job stands still, as during an election. So the picture waits as
     /// soon as a fault has left the job to a timer, however much time the promise allows.
@@ -154,11 +170,10 @@ impl Liveness {
         self.survives_cuts
     }
 
-    /// The names of the facts by which it tells [tries in vain](Self::in_vain_when) and
-    /// [progress](Self::moves_with).
+    /// The names of the facts by which it tells [tries](Self::in_vain_when),
+    /// [successes](Self::succeeds_with), and [progress](Self::moves_with).
     pub fn facts(&self) -> impl Iterator<Item = &'static str> {
-        let progress = self.progress.unwrap_or_default();
-        self.in_vain.tried.iter().chain(self.in_vain.done).chain(progress).copied()
+        self.tried.iter().chain(self.done).chain(self.progress).copied()
     }
 
     pub(crate) fn has_changing_members(&self) -> bool {
@@ -186,14 +201,8 @@ impl Liveness {
     pub(super) fn is_about_requests(&self) -> bool {
         self.is_done.is_none()
     }
-    pub(super) fn is_done(&self, world: &World) -> bool {
-        self.is_done.is_none_or(|is_done| is_done(world))
-    }
-    pub(super) fn is_over(&self, world: &World) -> bool {
-        (self.over)(world)
-    }
-    pub(super) fn why_behind(&self, world: &World) -> Option<&'static str> {
-        (self.behind)(world)
+    pub(super) fn successes(&self) -> &'static [&'static str] {
+        if self.done.is_empty() { self.progress } else { self.done }
     }
     /// Its reason to be stuck, on the side that it is about.
     pub(super) fn why_stuck(&self, world: &World) -> Option<&'static str> {
@@ -202,7 +211,7 @@ impl Liveness {
 
     /// The nodes that it does without: paused, or cut off from the majority's side. None if it makes
     /// no promise under the present cut.
-    pub(super) fn cut_off(&self, world: &World) -> Vec<NodeId> {
+    fn cut_off(&self, world: &World) -> Vec<NodeId> {
         let side = self.survives_cuts.then(|| self.working_side(world)).flatten();
         let Some(side) = side else { return Vec::new() };
         let alive = (0..world.nodes()).map(NodeId).filter(|id| world.status(*id) != Status::Down);
@@ -212,8 +221,7 @@ impl Liveness {
     /// Whether more nodes, links, or messages are stopped than the promise covers.
     pub(super) fn is_exceeded(&self, world: &World) -> bool {
         let side = world.without(&self.cut_off(world));
-        self.lacks_nodes_or_links(&side)
-            || side.in_flight_unordered().any(|flight| flight.ends_us == u64::MAX)
+        self.lacks_nodes_or_links(&side) || fault::holds_message(&side)
     }
 
     fn lacks_nodes_or_links(&self, world: &World) -> bool {
@@ -224,7 +232,7 @@ impl Liveness {
         }
         count(Status::Down) > usize::from(self.down_at_most(world))
             || count(Status::Paused) > 0
-            || fault::has_cut(world)
+            || world.has_cuts()
     }
 
     fn is_slow(&self, world: &World, flight: &Flight, ends_us: u64) -> bool {

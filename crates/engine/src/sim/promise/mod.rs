@@ -8,15 +8,17 @@
 //! breaks them: that is what the switch is there to show.
 
 mod assumption;
+mod clients;
 mod fault;
 mod job;
 mod liveness;
+mod patience;
 mod pulse;
 mod requests;
-mod traffic;
 mod watch;
 
 pub use assumption::{Assumption, Setting};
+pub use clients::Exchange;
 pub use liveness::{Liveness, Tries};
 pub(super) use pulse::Pulse;
 pub(super) use watch::Watch;

@@ -1,115 +1,124 @@
-//! What the latest requests of clients show: which have failed, and which were never answered.
+//! Whether the reader's requests succeed. The requests of one kind at one node count as one client's.
 
-use super::job::PATIENCE_US;
-use super::traffic::Traffic;
+use super::patience::{Patience, seconds};
 use super::{Liveness, fault};
-use crate::sim::sorted::SortedSet;
-use crate::sim::{Operation, Outcome, Status, World};
+use crate::sim::sorted::SortedMap;
+use crate::sim::{Clock, NodeId, Operation, Outcome, Status, World};
 
-/// How many of the latest requests are looked at. Those that were answered at once do not count, or
-/// a stream of reads or refusals would push a failure out of sight.
-const REQUESTS_MAX: usize = 64;
-
-/// The latest first.
-fn latest(world: &World) -> impl Iterator<Item = &Operation> {
-    let mut count = 0;
-    world.operations().iter().rev().take_while(move |request| {
-        let is_instant = request.done.as_ref().is_some_and(|(us, _)| *us == request.invoked_us);
-        count += usize::from(!is_instant);
-        count <= REQUESTS_MAX
-    })
+/// When the latest request was made that has succeeded, and when one last did.
+#[derive(Clone, Copy, Default)]
+struct Served {
+    asked_us: Option<u64>,
+    done_us: u64,
 }
 
-/// When a request was last carried out, in virtual microseconds; 0 if none was.
-pub(super) fn served_us(world: &World) -> u64 {
-    let ends = latest(world).filter_map(|request| match request.done {
-        Some((time_us, Outcome::Done(_))) => Some(time_us),
-        _ => None,
+impl Served {
+    fn and(self, other: Served) -> Served {
+        let asked_us = self.asked_us.max(other.asked_us);
+        Served { asked_us, done_us: self.done_us.max(other.done_us) }
+    }
+}
+
+fn is_instant(request: &Operation) -> bool {
+    request.done.as_ref().is_some_and(|(time_us, _)| *time_us == request.invoked_us)
+}
+
+/// When a request succeeded: it was carried out, or refused as the algorithm's job demands.
+fn success_us(world: &World, request: &Operation) -> Option<u64> {
+    let (time_us, outcome) = request.done.as_ref()?;
+    let Outcome::Refused(why) = outcome else { return Some(*time_us) };
+    let mut all = world.algorithm().liveness().iter();
+    all.any(|of| of.refusals.contains(why)).then_some(*time_us)
+}
+
+/// When a request last succeeded; 0 if none has.
+pub(super) fn served_us(world: &World, counts_instant: bool) -> u64 {
+    let all = world.operations().iter().filter(|request| counts_instant || !is_instant(request));
+    all.filter_map(|request| success_us(world, request)).max().unwrap_or(0)
+}
+
+/// What was seen, if a request is late and no later one has succeeded, or if one client's requests
+/// keep failing. `succeeded_us` is when the algorithm last served a client of its own.
+pub(super) fn stall(
+    clock: &Clock,
+    of: Option<&Liveness>,
+    patience: &Patience,
+    succeeded_us: Option<u64>,
+) -> Option<String> {
+    let world = clock.world();
+    let now_us = world.now_us();
+    let brief_us = patience.brief_us(clock);
+
+    let mut anybody = succeeded_us.map_or(Served::default(), |done_us| Served {
+        asked_us: done_us.checked_sub(brief_us),
+        done_us,
     });
-    ends.max().unwrap_or(0)
-}
-
-/// The requests of a run at one moment.
-pub(super) struct Requests<'a> {
-    pub(super) world: &'a World,
-    pub(super) traffic: &'a Traffic,
-    /// The promise by which they are judged.
-    pub(super) of: Option<&'a Liveness>,
-    /// An open request from before this time is late.
-    pub(super) before_us: u64,
-}
-
-impl<'a> Requests<'a> {
-    /// The requests that have failed at nodes that are not down, unless a later one makes up for it.
-    pub(super) fn failed(&self) -> Vec<&'a Operation> {
-        let outside = self.of.map_or_else(Vec::new, |of| of.cut_off(self.world));
-        let mut settled_nodes = SortedSet::new();
-        let mut settled_commands = SortedSet::new();
-        let mut failed = Vec::new();
-        for request in latest(self.world) {
-            let command = (request.node, request.call.command);
-            if self.world.status(request.node) == Status::Down
-                || settled_nodes.contains(&request.node)
-                || settled_commands.contains(&command)
-            {
-                continue;
+    let mut by_command: SortedMap<u16, Served> = SortedMap::new();
+    // For each client: its successes, and its requests since then.
+    let mut clients: SortedMap<(NodeId, u16), (Served, Vec<&Operation>)> = SortedMap::new();
+    for request in world.operations() {
+        let command = request.call.command;
+        let (own, unserved) = clients.get_or_insert_with((request.node, command), Default::default);
+        if let Some(done_us) = success_us(world, request) {
+            let served = Served { asked_us: Some(request.invoked_us), done_us };
+            let alike = by_command.get_or_insert_with(command, Served::default);
+            *alike = alike.and(served);
+            *own = own.and(served);
+            unserved.clear();
+            // An answer from the node's own state says nothing of requests that need others.
+            if !is_instant(request) {
+                anybody = anybody.and(served);
             }
-
-            let has_failed = match request.done {
-                None => request.invoked_us < self.before_us,
-                Some((us, Outcome::Refused(_))) => {
-                    // A request that makes no sense is refused at once, whatever fault there is elsewhere.
-                    let is_due_to_fault =
-                        us > request.invoked_us || outside.contains(&request.node);
-                    is_due_to_fault && us >= self.traffic.changed_us()
-                }
-                // An answer from the node's own state says nothing of requests that need others.
-                Some((us, Outcome::Done(_))) if us == request.invoked_us => {
-                    settled_commands.insert(command);
-                    false
-                }
-                Some((_, Outcome::Done(_))) => {
-                    settled_nodes.insert(request.node);
-                    false
-                }
-            };
-            if has_failed {
-                settled_nodes.insert(request.node);
-                failed.push(request);
-            }
+        // A request that makes no sense, or is made at the wrong node, is refused at once.
+        } else if !is_instant(request) && world.status(request.node) != Status::Down {
+            unserved.push(request);
         }
-        failed
     }
 
-    /// Why a request's node can't work, if it is among those that the promise does without.
-    pub(super) fn why_outside(&self, request: &Operation) -> Option<String> {
-        if !self.of?.cut_off(self.world).contains(&request.node) {
+    // A request gets the whole time that the promise allows, unless something has gone wrong.
+    let within_us = of.map_or(brief_us, |of| of.within_us(world));
+    let is_faulty = fault::is_any(world);
+    let patience_us = |request: &Operation| {
+        // Such a client waits its turn and asks again, and the job shows whether that gets anywhere.
+        let is_retried = of.is_some_and(|of| of.holds_up_work)
+            && world.names().is_client(request.node)
+            && world.status(request.node) == Status::Up;
+        let is_struck = is_faulty || patience.disturbed_us >= Some(request.invoked_us);
+        if is_struck && !is_retried { brief_us.min(within_us) } else { within_us }
+    };
+    let is_late = |request: &Operation, served: Served| {
+        let end_us = request.done.as_ref().map_or(now_us, |(time_us, _)| *time_us);
+        let waited_us = end_us.saturating_sub(request.invoked_us.max(served.done_us));
+        waited_us > patience_us(request)
+    };
+    clients.iter().find_map(|((node, command), (own, unserved))| {
+        let first_us = unserved.first()?.invoked_us;
+        let last_us = unserved.last()?.invoked_us;
+        let alike = by_command.get(command).copied().unwrap_or_default();
+        let others = anybody.and(alike);
+
+        let mut latest =
+            unserved.iter().filter(|request| Some(request.invoked_us) >= others.asked_us);
+        let is_unserved = latest.any(|request| is_late(request, others));
+        let failed =
+            unserved.iter().filter(|request| request.done.is_some() || is_late(request, *own));
+        // A client that has missed two of its turns while others were served no longer asks.
+        let turn_us = (last_us - first_us) / (unserved.len() as u64 - 1).max(1);
+        let is_starved = failed.count() > 1
+            && now_us - first_us > brief_us
+            && others.asked_us <= Some(last_us + brief_us.max(2 * turn_us));
+        if !is_unserved && !is_starved {
             return None;
         }
-        let name = self.world.names().full(request.node);
-        fault::stopped(self.world, request.node)
-            .or_else(|| Some(format!("{name} is cut off from the majority")))
-    }
 
-    /// Without a lasting fault, a request counts until a later one is answered. It gets the whole
-    /// time, unless something has gone wrong since it was made.
-    pub(super) fn forgotten(&self) -> Option<&'a Operation> {
-        let world = self.world;
-        let within_us = self.of.map_or(PATIENCE_US, |of| of.within_us(world));
-        let answered = latest(world).find(|request| request.done.is_some());
-        let from_us = answered.map_or(0, |request| request.invoked_us);
-
-        let mut recent = latest(world).take_while(|request| request.invoked_us >= from_us);
-        recent.find(|request| {
-            // Such a client asks again by itself, and the job shows whether that gets anywhere.
-            let is_retried =
-                self.of.is_some_and(|of| of.holds_up_work) && world.names().is_client(request.node);
-            let is_struck = !is_retried
-                && request.invoked_us < self.before_us
-                && self.traffic.is_disturbed_since(request.invoked_us);
-            request.done.is_none()
-                && world.status(request.node) != Status::Down
-                && (is_struck || world.now_us() - request.invoked_us > within_us)
+        let name = world.algorithm().commands().get(usize::from(*command))?.name;
+        let time = seconds(now_us - first_us.max(own.done_us));
+        Some(match alike.done_us > first_us.max(own.done_us) {
+            true => format!(
+                "no {name} request at {} has succeeded for {time}",
+                world.names().full(*node)
+            ),
+            false => format!("no {name} request has succeeded for {time}"),
         })
-    }
+    })
 }
