@@ -167,8 +167,16 @@ fn caught_up(after: &After<'_>) -> Option<String> {
         }
         _ => return None,
     };
+    let held = &after.actor_before()?.stable.copy.values;
+    let owed = held.iter().find(|write| after.ghost().losses.is_owed(write));
     Some(match &copy.values[..] {
-        [only] => format!("{cause}, and node {node} catches up to x = {}.", only.value),
+        [only] => match owed.filter(|owed| *owed != only) {
+            Some(lost) => format!(
+                "{cause}, and the acknowledged write of {} is lost: x = {} has the higher timestamp.",
+                lost.value, only.value
+            ),
+            None => format!("{cause}, and node {node} catches up to x = {}.", only.value),
+        },
         [first, second] => format!(
             "{cause}, but writes {} and {} conflict, so node {node} keeps both.",
             first.value, second.value

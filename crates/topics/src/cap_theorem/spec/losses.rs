@@ -44,6 +44,11 @@ impl Losses {
         }
     }
 
+    /// Whether this write was acknowledged, and no writer who had seen it has overwritten it.
+    pub fn is_owed(&self, write: &Register) -> bool {
+        self.standing.contains(write) || self.last.as_ref() == Some(write)
+    }
+
     /// The invariant `nothing-lost`.
     pub fn check(&self) -> Result<(), Broken> {
         let Some(Register { value, stamp: (_, replica) }) = self.last else { return Ok(()) };

@@ -110,7 +110,9 @@ fn reunited(after: &After<'_>, node: NodeId) -> Option<String> {
     } else if agree(&after.at_fault()) {
         format!("There is nothing to merge: {all} already have the same changes.")
     } else if !after.params().on(VECTORS) {
-        format!("{all} exchange baskets, and keep only the one with the highest timestamp.")
+        format!(
+            "{all} exchange baskets, and keep only the one with the highest timestamp: any change that it lacks is lost."
+        )
     } else if versions > 1 {
         format!(
             "{all} exchange baskets, and keep {versions} conflicting versions: none has seen another."
