@@ -26,6 +26,14 @@ pub fn why_no_quorum(world: &World, servers: u16, needed: u16) -> Option<&'stati
     (!can_ask(world, 0..world.nodes(), &(0..servers), needed)).then_some("no side has a quorum")
 }
 
+/// The reason to wait where each request passes through all nodes in turn, and its answer comes back.
+pub fn why_line_is_cut(world: &World) -> Option<&'static str> {
+    let mut links = (1..world.nodes()).map(|node| (NodeId(node - 1), NodeId(node)));
+    links
+        .any(|(one, next)| world.is_cut(one, next) || world.is_cut(next, one))
+        .then_some("a link on the way is cut")
+}
+
 /// The reason to wait if a node has stopped, and none of those that run `coordinates`. Without a
 /// fault, the first election is part of starting up.
 pub fn why_no_coordinator(

@@ -7,7 +7,8 @@ use super::rules::customers::{CART, NEW_ADDRESS, Visit};
 use super::rules::participant::Part;
 use super::rules::replica::{Record, Row};
 use super::rules::warehouse::Parcel;
-use super::{Account, CUSTOMERS, REPLICAS, SERVICES, Shop, Timer, WAREHOUSE, prices};
+use super::{Account, CUSTOMERS, GATEWAY, REPLICAS, SERVICES, Shop, Timer, WAREHOUSE, prices};
+use crate::common::absence::absent;
 use engine::sim::scene::Gauge;
 use engine::sim::{
     Assumption, Bindings, Broken, Cluster, Fact, Invariant, Liveness, NodeId, Switch, Timers, World,
@@ -260,6 +261,9 @@ pub const ASSUMPTIONS: &[Assumption] = &[
     ),
 ];
 
+/// How many of the latest visits show whether some customers get errors.
+const VISITS_WATCHED: usize = 8;
+
 pub const LIVENESS: &[Liveness] = &[
     Liveness::new(
         "events-arrive",
@@ -275,7 +279,15 @@ pub const LIVENESS: &[Liveness] = &[
             let mut disks = REPLICAS.iter().filter_map(|node| nodes.disk(*node));
             disks.all(|disk| disk.replica.outbox.iter().all(is_new))
         },
-    ),
+    )
+    .starved_when(|world| {
+        let nodes: Nodes<'_> = world.cluster();
+        let has_events =
+            |node| nodes.disk(node).is_some_and(|disk| !disk.replica.outbox.is_empty());
+        let is_held_up =
+            |node: &NodeId| has_events(*node) && absent(world, *node, [WAREHOUSE]).is_some();
+        REPLICAS.iter().any(is_held_up).then_some("an event can't reach the queue")
+    }),
     Liveness::new(
         "customers-served",
         "While customers keep coming, some are served.",
@@ -289,6 +301,17 @@ pub const LIVENESS: &[Liveness] = &[
         },
     )
     .moves_with(&["satisfied"])
+    .behind_when(|world| {
+        absent(world, CUSTOMERS, [GATEWAY]).map(|_| "customers can't reach the gateway")
+    })
+    .starved_when(|world| {
+        let nodes: Nodes<'_> = world.cluster();
+        let lacks_a_replica = SERVICES.iter().any(|node| absent(world, *node, REPLICAS).is_some());
+        let mut latest =
+            visits(&nodes).filter(|(_, visit)| !visit.is_waiting()).take(VISITS_WATCHED);
+        (lacks_a_replica && latest.any(|(_, visit)| visit.has_failed()))
+            .then_some("a replica is out of reach, and some visits fail")
+    })
     .stuck_when(|world| {
         let nodes: Nodes<'_> = world.cluster();
         let mut services = SERVICES.iter().filter_map(|node| nodes.memory(*node));

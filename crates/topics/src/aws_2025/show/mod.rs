@@ -35,6 +35,9 @@ impl Observe for DnsPlans {
     fn clients(nodes: u16) -> Range<u16> {
         CLIENT.0..nodes
     }
+    fn is_vital(_: &Cluster<'_, Self>, node: NodeId) -> bool {
+        node == PLANNER || node == ROUTE_53
+    }
     fn role(disk: &Stable, memory: &Volatile) -> Role {
         match memory {
             Volatile::Planner => Role::member("ready", "P", Tone::Neutral),

@@ -3,7 +3,9 @@
 pub mod facts;
 
 use super::rules::REST_US;
-use super::{DnsPlans, PLANNER, ROUTE_53};
+use super::{CLIENT, DnsPlans, PLANNER, ROUTE_53};
+use crate::common::absence::absent;
+use crate::common::reach::running;
 use crate::common::sources::PLAYGROUND_LIMIT;
 use crate::common::timing::latency_us;
 use engine::sim::{Assumption, Broken, Invariant, Liveness};
@@ -36,6 +38,12 @@ pub const LIVENESS: &[Liveness] = &[Liveness::new(
     },
 )
 .moves_with(&["newer-plan-live"])
+.starved_when(|world| {
+    let is_cut_off = |client| absent(world, client, [ROUTE_53]).is_some();
+    running(world, CLIENT.0..world.nodes())
+        .any(is_cut_off)
+        .then_some("a client can't reach the DNS service")
+})
 .stuck_when(|world| {
     (2 * latency_us(world, 0) >= REST_US)
         .then_some("the Enactors start over before a reply arrives")

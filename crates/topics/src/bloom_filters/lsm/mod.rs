@@ -30,6 +30,8 @@ pub struct Lsm;
 /// Has the filters and answers clients.
 pub const STORE: NodeId = NodeId(0);
 
+const NO_SUCH_KEY: &str = "there is no such key";
+
 /// Decides which keys are in which file.
 const CONTENTS_SEED: u64 = 0x15E3;
 

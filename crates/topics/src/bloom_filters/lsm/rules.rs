@@ -1,7 +1,7 @@
 //! The rules of the store.
 
 use super::params::{self, BITS_PER_KEY, FILTERS, NEWEST_FIRST, PERHAPS_UNTIL_LOADED, RATE};
-use super::{Cx, Lookup, Memory, Message, Timer, Visit, hashing};
+use super::{Cx, Lookup, Memory, Message, NO_SUCH_KEY, Timer, Visit, hashing};
 use engine::sim::{CommandId, NodeId, Outcome, Packed};
 
 /// How many lookups may be under way; a further one replaces the oldest.
@@ -149,9 +149,7 @@ impl Memory {
         if let Some(id) = lookup.id {
             cx.reply(
                 id,
-                found.map_or(Outcome::Refused("there is no such key"), |file| {
-                    Outcome::Done(file.0.into())
-                }),
+                found.map_or(Outcome::Refused(NO_SUCH_KEY), |file| Outcome::Done(file.0.into())),
             );
         }
         self.last = Some(lookup);

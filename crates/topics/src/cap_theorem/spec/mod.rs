@@ -12,7 +12,7 @@ use crate::common::absence::present;
 use crate::common::quorum::intersect;
 use crate::common::quorum_register::reached;
 use crate::common::reach::why_no_quorum;
-use engine::sim::{Assumption, Invariant, Liveness, NodeId, Params, World};
+use engine::sim::{Assumption, Invariant, Liveness, NodeId, Outcome, Params, World};
 
 const REGISTER: &str = "Attiya, Bar-Noy & Dolev 1995";
 const QUORUMS: &str = "Lynch & Shvartsman 1997: quorums overlap until a reconfiguration";
@@ -77,10 +77,8 @@ pub const LIVENESS: &[Liveness] = &[Liveness::answers(|_, _| ANSWER_US)
         let is_too_short = world.params().us(PATIENCE) <= 2 * tries.fastest_trip_us;
         (tries.count > 0 && is_too_short).then_some(TOO_IMPATIENT)
     })
-    .behind_when(|world| {
-        why_no_quorum(world, world.nodes(), needed(world.params(), world.nodes()))
-            .or_else(|| why_unserved(world))
-    })];
+    .behind_when(|world| why_no_quorum(world, world.nodes(), needed(world.params(), world.nodes())))
+    .starved_when(why_unserved)];
 
 /// How many replicas a request needs.
 fn needed(params: &Params, nodes: u16) -> u16 {
@@ -100,9 +98,14 @@ pub(super) fn has_given_up(world: &World, node: NodeId) -> bool {
 fn why_unserved(world: &World) -> Option<&'static str> {
     let needed = needed(world.params(), world.nodes());
     let lacks_quorum = |node| present(world, node, 0..world.nodes()) < needed;
+    let was_refused = |node| {
+        let last = world.operations().iter().rfind(|request| request.node == node);
+        last.is_some_and(|last| matches!(last.done, Some((_, Outcome::Refused(_)))))
+    };
     let cluster = world.cluster::<ReplicatedRegister>();
     let is_unserved = cluster.up().any(|(node, _, memory)| {
-        has_given_up(world, node) || (!memory.rounds.is_empty() && lacks_quorum(node))
+        let is_asked = !memory.rounds.is_empty() || was_refused(node);
+        has_given_up(world, node) || (is_asked && lacks_quorum(node))
     });
     is_unserved.then_some("some clients get no response")
 }

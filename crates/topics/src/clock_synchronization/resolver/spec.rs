@@ -4,6 +4,7 @@ use super::rules::{QUERIES_AT_ONCE, QUERIES_EVERY_US};
 use super::{
     Message, SERVER, Server, Timing, Upstream, UpstreamTiming, VISITOR, Visitor, Volatile,
 };
+use crate::common::absence::absent;
 use crate::common::timing::latency_us;
 use engine::sim::{
     Bindings, Broken, Cluster, Fact, Invariant, Liveness, NodeId, Observation, Transition,
@@ -104,6 +105,9 @@ pub const LIVENESS: &[Liveness] = &[Liveness::new(
         })
     },
 )
+.behind_when(|world| {
+    absent(world, VISITOR, [SERVER]).map(|_| "the visitor can't reach the DNS server")
+})
 .stuck_when(|world| {
     // A query takes four messages, and so four rounds at this latency.
     (latency_us(world, 0) >= QUERIES_EVERY_US).then_some("replies lag far behind the queries")

@@ -2,7 +2,7 @@
 
 pub mod facts;
 
-use super::job::{Phase, REPEAT, TTL, WORK_MAX};
+use super::job::{Phase, REPEAT, TTL, VALIDITY_CHECK, WORK_MAX};
 use super::protocol::{Disk, Ghost, Lock, Locked, Message, storage_at};
 use super::storage::{Request, Storage};
 use super::token_params::RENEW;
@@ -63,6 +63,10 @@ pub const fn work_begins<L: Lock>(within_us: Setting<u64>) -> Liveness {
         .despite_down(|_, nodes| nodes)
         .stuck_when(what_is_down::<L>)
         .behind_when(why_behind::<L>)
+        .starved_when(|world| {
+            is_a_client_shut_out::<L>(world)
+                .then_some("a client can't reach both the lock and the storage")
+        })
         .in_vain_when(BEGUN, WRITTEN, why_abandoned::<L>)
 }
 
@@ -75,7 +79,13 @@ pub fn may_outlast_lock<L: Lock>(params: &Params) -> bool {
 
 /// Why one holder after another loses the lock before it has written.
 pub fn why_abandoned<L: Lock>(world: &World, tries: Tries) -> Option<&'static str> {
-    let is_too_long = may_outlast_lock::<L>(world.params());
+    // The grant takes one round trip, and both the read and the first renewal take another.
+    let params = world.params();
+    if params.on(VALIDITY_CHECK) && params.us(TTL) <= 2 * tries.fastest_trip_us {
+        return Some("the lock runs out within the two round trips before the work");
+    }
+
+    let is_too_long = may_outlast_lock::<L>(params);
     let why = if is_too_long { TOO_LONG } else { "each holder loses the lock before it can write" };
     (tries.count >= TRIES_IN_VAIN).then_some(why)
 }
@@ -137,7 +147,7 @@ fn what_is_down<L: Lock>(world: &World) -> Option<&'static str> {
     (world.status(storage_at::<L>(world.nodes())) == Status::Down).then_some("the storage is down")
 }
 
-/// Why no client could do its work, even if none wants to at present, or why one that wants to can't.
+/// Why no client could do its work, even if none wants to at present.
 pub fn why_unable<L: Lock>(world: &World) -> Option<&'static str> {
     let keepers = L::keepers(world.nodes());
     let NodeId(storage) = storage_at::<L>(world.nodes());
@@ -147,15 +157,13 @@ pub fn why_unable<L: Lock>(world: &World) -> Option<&'static str> {
             && !can_ask(world, clients.clone(), &servers, needed)
     };
 
-    what_is_down::<L>(world)
-        .or_else(|| {
-            if is_out_of_reach(0..keepers, majority(keepers)) {
-                return Some("the lock is out of the clients' reach");
-            }
-            is_out_of_reach(storage..storage + 1, 1)
-                .then_some("the storage is out of the clients' reach")
-        })
-        .or_else(|| is_a_client_shut_out::<L>(world).then_some("a client is cut off"))
+    what_is_down::<L>(world).or_else(|| {
+        if is_out_of_reach(0..keepers, majority(keepers)) {
+            return Some("the lock is out of the clients' reach");
+        }
+        is_out_of_reach(storage..storage + 1, 1)
+            .then_some("the storage is out of the clients' reach")
+    })
 }
 
 /// Whether a client that has work to do can't reach the storage, or a majority of the keepers.

@@ -3,6 +3,7 @@
 use super::account::Waiting;
 use super::log::{Entry, Record};
 use super::params::{FORCE, HOLD_LOCKS, REFUSES};
+use super::spec::ABORTED;
 use super::{Commit, Cx, Patience, Stable, State, This, Transfer, Tx, Volatile};
 use engine::sim::sorted::SortedMap;
 use engine::sim::{CommandId, Outcome};
@@ -96,7 +97,7 @@ pub fn decide<C: Commit>(node: &mut This<'_, C>, tx: Tx, commit: bool, cx: &mut 
     }
     cx.cancel_timer(Patience(tx));
     if let Some(id) = node.volatile.clients.remove(&tx) {
-        let outcome = if commit { Outcome::Done(1) } else { Outcome::Refused("it was aborted") };
+        let outcome = if commit { Outcome::Done(1) } else { Outcome::Refused(ABORTED) };
         cx.reply(id, outcome);
     }
     release(node, tx, cx);

@@ -246,7 +246,7 @@ fn end(node: &mut This<'_>, id: Id, done: bool, cx: &mut Cx<'_>) {
     cx.cancel_timer(Patience(id));
     cx.say(|| format!("{id} is {}.", if done { "done" } else { "undone" }));
     if let Some(client) = node.volatile.clients.remove(&id) {
-        let outcome = if done { Outcome::Done(1) } else { Outcome::Refused("it was undone") };
+        let outcome = if done { Outcome::Done(1) } else { Outcome::Refused(spec::UNDONE) };
         cx.reply(client, outcome);
     }
 }

@@ -32,6 +32,9 @@ impl Observe for Renewal {
         ];
         Cast::new(CAST)
     }
+    fn is_vital(_: &Cluster<'_, Self>, node: NodeId) -> bool {
+        node == METADATA
+    }
     fn role(disk: &Stable, memory: &Volatile) -> Role {
         match memory {
             _ if is_resizing(disk, memory) => Role::member("growing", "+", Tone::Pending),

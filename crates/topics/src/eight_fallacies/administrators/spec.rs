@@ -2,6 +2,7 @@
 
 use super::params::{IDLE, PING_EVERY, QUERY_EVERY, WAIT};
 use super::{APPLICATION, Administrators, DATABASE, GATEWAY, Message, Timer, Volatile};
+use crate::common::reach::why_line_is_cut;
 use crate::common::timing::TRIES_IN_VAIN;
 use crate::eight_fallacies::Trouble;
 use engine::sim::{
@@ -43,6 +44,7 @@ pub const LIVENESS: &[Liveness] = &[Liveness::new(
     |world| world.ghost::<Administrators>().is_none_or(|totals| !totals.is_waiting),
 )
 .holding_up_work()
+.behind_when(why_line_is_cut)
 .in_vain_when(&["query-lost"], &["answered"], |_, tries| {
     (tries.count >= TRIES_IN_VAIN).then_some("the gateway drops one query after another")
 })];

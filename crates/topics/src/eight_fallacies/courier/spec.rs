@@ -2,6 +2,7 @@
 
 use super::params::ALTER;
 use super::{BANK, CUSTOMER, Courier, Message, Order, ROUTER};
+use crate::common::reach::why_line_is_cut;
 use crate::eight_fallacies::make_room;
 use engine::sim::{
     Assumption, Bindings, Broken, Choice, Cluster, Fact, Invariant, Liveness, Transition,
@@ -58,6 +59,7 @@ pub const LIVENESS: &[Liveness] = &[Liveness::new(
     |_, _| 15_000_000,
     |world| world.ghost::<Courier>().is_none_or(|totals| !totals.is_waiting),
 )
+.behind_when(why_line_is_cut)
 .stuck_when(|world| (world.params().count(ALTER) == 1).then_some("the router alters every order"))];
 
 /// What an observer sees who knows what the customer wrote.

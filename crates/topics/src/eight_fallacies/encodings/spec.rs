@@ -2,6 +2,7 @@
 
 use super::params::{CODING_SPEED, EVERY, WORK};
 use super::{Encodings, Message, Order, SHOP, WAITING_MAX, WAREHOUSE};
+use crate::common::reach::why_line_is_cut;
 use crate::common::sources::FIXED_SETTING;
 use crate::eight_fallacies::{SAME_TIMING, SYNCHRONY, Trouble};
 use engine::sim::{Assumption, Bindings, Broken, Fact, Invariant, Liveness, NodeId, Transition};
@@ -57,7 +58,8 @@ pub const LIVENESS: &[Liveness] = &[Liveness::new(
     "The shop gets receipts.",
     |_, _| 10_000_000,
     |world| world.ghost::<Encodings>().is_none_or(|totals| !totals.is_waiting),
-)];
+)
+.behind_when(why_line_is_cut)];
 
 /// What became of all orders.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]

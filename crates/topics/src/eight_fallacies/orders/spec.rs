@@ -2,6 +2,8 @@
 
 use super::params::{RETRY, WAIT};
 use super::{BANK, Message, Orders, TRIES_MAX};
+use crate::common::absence::absent;
+use crate::common::reach::running;
 use crate::common::timing::TRIES_IN_VAIN;
 use crate::eight_fallacies::{KEPT_MAX, follow, make_room};
 use engine::sim::{
@@ -50,6 +52,11 @@ pub const LIVENESS: &[Liveness] = &[Liveness::new(
     |world| world.ghost::<Orders>().is_none_or(|totals| totals.round == 0),
 )
 .holding_up_work()
+.starved_when(|world| {
+    running(world, 1..world.nodes())
+        .any(|shop| absent(world, shop, [BANK]).is_some())
+        .then_some("a shop is cut off from the bank")
+})
 .in_vain_when(&["given-up-uncharged", "given-up-charged"], &["order-paid"], |world, tries| {
     // Without retries, a few orders in a row may be given up on a line that mostly works.
     let sends = if world.params().on(RETRY) { TRIES_MAX } else { 1 };

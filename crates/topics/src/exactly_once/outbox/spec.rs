@@ -114,7 +114,7 @@ pub const LIVENESS: &[Liveness] = &[Liveness::new(
 )
 .moves_with(&["charged", "event-known"])
 .holding_up_work()
-.behind_when(|world| {
+.starved_when(|world| {
     let (from, to) = broken_link(world)?;
     if world.is_cut(from, to) || world.is_cut(to, from) {
         return Some("a link on the orders' way is cut");

@@ -87,9 +87,9 @@ pub const LIVENESS: &[Liveness] = &[Liveness::new(
 .moves_with(&["paid", "gave-up-charged", "gave-up-uncharged"])
 .holding_up_work()
 .behind_when(|world| {
-    if running(world, 1..world.nodes()).next().is_none() {
-        return Some("no shop is running");
-    }
+    running(world, 1..world.nodes()).next().is_none().then_some("no shop is running")
+})
+.starved_when(|world| {
     let is_cut_off = |shop| world.is_cut(shop, SERVICE) || world.is_cut(SERVICE, shop);
     running(world, 1..world.nodes()).any(is_cut_off).then_some("a shop is cut off from the service")
 })

@@ -34,6 +34,9 @@ impl Observe for Failover {
         ];
         Cast::new(CAST)
     }
+    fn is_vital(_: &Cluster<'_, Self>, node: NodeId) -> bool {
+        node == APP
+    }
     fn role(disk: &Stable, memory: &Volatile) -> Role {
         let is_primary = disk.epoch.primary() == memory.node;
         match (memory.node, memory.copying) {

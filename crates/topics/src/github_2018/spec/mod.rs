@@ -5,11 +5,10 @@ pub mod facts;
 use super::log::{Epoch, Log, Write};
 use super::params::SAME_REGION;
 use super::{APP, DATABASES, Failover, Message, ORCHESTRATOR, WEST, other};
+use crate::common::absence::absent;
 use crate::common::sources::PLAYGROUND_LIMIT;
 use crate::common::text::several;
-use engine::sim::{
-    Assumption, Broken, Cluster, Invariant, Liveness, NodeId, Status, Transition, World,
-};
+use engine::sim::{Assumption, Broken, Cluster, Invariant, Liveness, NodeId, Transition, World};
 
 pub const WRITES_KEPT: &str = "writes-kept";
 const FAILOVER_COMPLETE: &str = "failover-complete";
@@ -135,11 +134,18 @@ fn why_behind(world: &World) -> Option<&'static str> {
     if is_slow(&cluster) {
         return Some("writes take too long for the application");
     }
-    if newest(&cluster).primary() == WEST {
+    let primary = newest(&cluster).primary();
+    if absent(world, APP, [primary]).is_some() {
+        return Some("the application can't reach the primary");
+    }
+    if primary == WEST {
         return Some("the primary is across the country from the application");
     }
-    if world.status(ORCHESTRATOR) != Status::Up {
+    if absent(world, primary, [ORCHESTRATOR]).is_some() {
         return Some("nobody watches the primary");
+    }
+    if absent(world, primary, [other(primary)]).is_some() {
+        return Some("the primary can't reach its replica");
     }
     let stranded = world.ghost::<Failover>()?.stranded(&cluster);
     let has_switched_early = stranded.iter().any(|write| write.epoch.primary() == WEST);

@@ -10,7 +10,7 @@ use super::Queueing;
 use super::spec::target::shortfall;
 use super::spec::watch::Watch;
 use super::spec::{self, desk};
-use super::state::{Customer, Desk, FIRST_SERVER, Message, Stable, Timer, Volatile};
+use super::state::{Customer, DISPATCHER, Desk, FIRST_SERVER, Message, Stable, Timer, Volatile};
 use engine::sim::free_play::FreePlay;
 use engine::sim::scene::{Gauge, Scene, Staging};
 use engine::sim::{
@@ -84,6 +84,10 @@ impl Observe for Queueing {
             Message::Ready => return Vec::new(),
         };
         vec![Items::new(&CUSTOMER, [number], |number| Item::new(number, tone))]
+    }
+    fn is_vital(cluster: &Cluster<'_, Self>, node: NodeId) -> bool {
+        let has_one_server = cluster.nodes() <= DISPATCHER.0 + 2;
+        node == DISPATCHER || (node > DISPATCHER && has_one_server)
     }
     fn role(stable: &Stable, volatile: &Volatile) -> Role {
         match volatile {

@@ -87,7 +87,7 @@ pub const LIVENESS: &[Liveness] = &[Liveness::new(
 .moves_with(&["key-repaired"])
 .over_when(are_same)
 .stuck_when(|world| slower_than(world, DESCENT_US / 13))
-.behind_when(why_behind)];
+.starved_when(why_behind)];
 
 fn are_same(world: &World) -> bool {
     let cluster = world.cluster::<Merkle>();

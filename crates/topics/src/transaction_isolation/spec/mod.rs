@@ -74,14 +74,15 @@ pub const LIVENESS: &[Liveness] = &[Liveness::new(
 )
 .behind_when(|world| {
     let Some(database) = database(&world.cluster()) else { return Some("the database is down") };
-    let is_silent = world.in_flight_unordered().next().is_none();
-    let is_stalled = database.round > 0 && is_silent && finished(world).is_none();
-    let is_missing = absent(world, DATABASE, (0..world.nodes()).map(NodeId)).is_some();
-    is_stalled.then_some(if is_missing {
-        "a client and the database can't reach each other"
-    } else {
-        "a transaction can't go on"
-    })
+    if database.round == 0 || finished(world).is_some() {
+        return None;
+    }
+    let open =
+        (1..world.nodes()).map(NodeId).filter(|client| !database.schedule.has_ended(*client));
+    if absent(world, DATABASE, open).is_some() {
+        return Some("a client and the database can't reach each other");
+    }
+    world.in_flight_unordered().next().is_none().then_some("a transaction can't go on")
 })
 .stuck_when(|world| {
     let mut flights = world.in_flight_unordered();

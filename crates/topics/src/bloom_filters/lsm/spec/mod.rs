@@ -3,7 +3,7 @@
 pub mod seen;
 
 use super::params::FILTERS;
-use super::{Lsm, Message, STORE};
+use super::{Lsm, Message, NO_SUCH_KEY, STORE};
 use crate::common::absence::absent;
 use engine::sim::{Assumption, Bindings, Broken, Fact, Invariant, Liveness, Observation};
 use seen::{Sample, is_absent, last, memory};
@@ -56,6 +56,7 @@ pub const LIVENESS: &[Liveness] = &[Liveness::new(
         })
     },
 )
+.rightly_refusing(&[NO_SUCH_KEY])
 .behind_when(|world| {
     let files = memory(&world.cluster())?.open.iter().filter_map(|lookup| lookup.path.last());
     absent(world, STORE, files.map(|(file, _)| *file))

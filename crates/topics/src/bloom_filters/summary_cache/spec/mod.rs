@@ -5,6 +5,7 @@ pub mod seen;
 use super::params::ASKED;
 use super::{ASKED_BY_DIGEST, Cache, ORIGIN, SummaryCache, Volatile};
 use crate::common::absence::absent;
+use crate::common::reach::can_ask;
 use crate::common::timing::TIMEOUT_TOO_SHORT;
 use engine::sim::{Bindings, Broken, Cluster, Fact, Invariant, Liveness, NodeId, Status};
 use seen::{Ended, Seen};
@@ -62,6 +63,11 @@ pub const LIVENESS: &[Liveness] = &[Liveness::new(
     waiting
         .find_map(|(node, _)| absent(world, node, [ORIGIN]))
         .map(|_| "a cache can't reach the origin")
+})
+.starved_when(|world| {
+    let caches = 1..world.nodes();
+    (caches.len() > 1 && !can_ask(world, caches.clone(), &caches, 2))
+        .then_some("no two caches can share their objects")
 })
 .in_vain_when(&[], &[], |world, tries| {
     let is_asked = caches(&world.cluster()).any(|(_, cache)| !cache.open.is_empty());

@@ -63,6 +63,14 @@ pub const LIVENESS: &[Liveness] = &[Liveness::new(
     },
 )
 .despite_down(|_, nodes| (nodes - 1) / 2)
+.starved_when(|world| {
+    let cluster = world.cluster::<Chain>();
+    let sides: Vec<_> =
+        cluster.up().map(|(node, disk, _)| (world.groups().get(node.index()), disk.tip)).collect();
+    let is_apart =
+        sides.iter().any(|one| sides.iter().any(|other| one.0 != other.0 && one.1 != other.1));
+    is_apart.then_some("new blocks can't cross the partition")
+})
 .stuck_when(|world| {
     let interval_us = world.params().us(INTERVAL);
     let mut flights = world.in_flight_unordered();

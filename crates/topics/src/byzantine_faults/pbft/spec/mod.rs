@@ -90,11 +90,14 @@ pub const LIVENESS: &[Liveness] = &[Liveness::new(
 .despite_cut()
 .behind_when(|world| {
     let needed = u16::try_from(quorum(world.params(), world.nodes())).ok()?;
-    let is_blocked = blocked_change(world.cluster()).is_some();
     why_no_quorum(world, world.nodes(), needed)
-        .or(is_blocked.then_some("too few replicas take part in the view change"))
         .or_else(|| has_failed_views(world).then_some("one view after another times out"))
-        .or_else(|| is_left_behind(world).then_some("the replica that was asked has left the view"))
+})
+.starved_when(|world| {
+    if blocked_change(world.cluster()).is_some() {
+        return Some("too few replicas take part in the view change");
+    }
+    is_left_behind(world).then_some("the replica that was asked has left the view")
 })
 .stuck_when(|world| {
     // A view that fails may cost half of the time, and the one before it a quarter. A hang makes the

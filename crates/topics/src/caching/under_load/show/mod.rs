@@ -5,13 +5,13 @@ mod scene;
 
 use super::params::WORK;
 use super::spec::{self, facts};
-use super::{Stable, UnderLoad, Volatile, server};
+use super::{Message, Stable, UnderLoad, Volatile, server};
 use crate::caching::DATABASE;
 use crate::common::text::several;
 use engine::sim::scene::{Scene, Staging};
 use engine::sim::{
-    Actor, Assumption, Cast, Cluster, Exhibit, Fact, Figure, Invariant, Layout, Liveness, NodeId,
-    NodeView, Observe, Params, PlainName, Role, Tone, Trace, Tuning,
+    Actor, Assumption, Cast, Cluster, Exchange, Exhibit, Fact, Figure, Invariant, Layout, Liveness,
+    NodeId, NodeView, Observe, Params, PlainName, Role, Tone, Trace, Tuning,
 };
 
 impl Observe for UnderLoad {
@@ -42,6 +42,13 @@ impl Observe for UnderLoad {
         let queries = server(cluster)?.last_second().queries;
         let capacity = 1_000_000_u64.checked_div(cluster.params().us(WORK))?;
         Some(format!("Queries in the last second: {queries}. The database can answer {capacity}."))
+    }
+    fn exchange(message: &Message) -> Option<Exchange> {
+        match message {
+            Message::Get { .. } => Some(Exchange::Asks),
+            Message::Hit(_) | Message::Row(_) => Some(Exchange::Serves),
+            _ => None,
+        }
     }
     fn role(_: &Stable, memory: &Volatile) -> Role {
         match memory {

@@ -3,7 +3,8 @@
 pub mod facts;
 
 use super::{UnderLoad, cache, line};
-use crate::caching::{CACHE, DATABASE};
+use crate::caching::{CACHE, DATABASE, FIRST_SERVER};
+use crate::common::absence::absent;
 use crate::common::sources::PLAYGROUND_LIMIT;
 use engine::sim::sorted::SortedSet;
 use engine::sim::{Assumption, Broken, Choice, Invariant, Liveness};
@@ -44,4 +45,6 @@ pub const ASSUMPTIONS: &[Assumption] = &[
 ];
 
 /// The time allows for the longest timeout.
-pub const LIVENESS: &[Liveness] = &[Liveness::answers(|_, _| 6_000_000)];
+pub const LIVENESS: &[Liveness] = &[Liveness::answers(|_, _| 6_000_000).starved_when(|world| {
+    absent(world, FIRST_SERVER, [DATABASE]).map(|_| "a miss can't reach the database")
+})];

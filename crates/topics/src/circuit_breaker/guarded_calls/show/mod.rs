@@ -6,15 +6,15 @@ mod scene;
 use super::params::{self, Health};
 use super::spec::watch::Watch;
 use super::spec::{self, callers};
-use super::{Caller, Calls, SERVICE, Stable, Timer, Volatile};
+use super::{Caller, Calls, Message, SERVICE, Stable, Timer, Volatile};
 use crate::circuit_breaker::breaker::{Breaker, Results, State};
 use crate::common::roles;
 use engine::sim::free_play::FreePlay;
 use engine::sim::scene::{Scene, Seats, Staging};
 use engine::sim::{
-    Actor, Assumption, Cast, Cell, Cluster, Exhibit, Fact, Figure, Invariant, Item, ItemKind,
-    Items, Layout, Ledger, LedgerRow, Liveness, Machine, MachineState, NodeId, NodeView, Observe,
-    Params, Role, RoleKind, Tone, Trace, Transition, Tuning,
+    Actor, Assumption, Cast, Cell, Cluster, Exchange, Exhibit, Fact, Figure, Invariant, Item,
+    ItemKind, Items, Layout, Ledger, LedgerRow, Liveness, Machine, MachineState, NodeId, NodeView,
+    Observe, Params, Role, RoleKind, Tone, Trace, Transition, Tuning,
 };
 use std::ops::Range;
 
@@ -70,6 +70,12 @@ impl Observe for Calls {
             0 => Item::new("✓", if results.slow > 0 { Tone::Pending } else { Tone::Good }),
             _ => Item::new("✗", Tone::Bad),
         })]
+    }
+    fn exchange(message: &Message) -> Option<Exchange> {
+        match message {
+            Message::Call(_) => Some(Exchange::Asks),
+            Message::Answer(..) => Some(Exchange::Serves),
+        }
     }
     fn role(_: &Stable, memory: &Volatile) -> Role {
         match memory {

@@ -127,7 +127,7 @@ pub const LIVENESS: &[Liveness] = &[Liveness::new(
 )
 .moves_with(&["breaker-closed"])
 .stuck_when(why_too_late)
-.behind_when(why_behind)];
+.starved_when(why_behind)];
 
 /// Whether a caller still sits out a wait or a timeout that has been shortened since.
 fn has_older_timer(world: &World) -> bool {

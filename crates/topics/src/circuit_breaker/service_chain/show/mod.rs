@@ -5,7 +5,7 @@ mod free_play;
 mod plot;
 mod scene;
 
-use super::message::Timer;
+use super::message::{Message, Timer};
 use super::meter::SECONDS;
 use super::params::THREADS;
 use super::spec::audit::Audit;
@@ -14,8 +14,9 @@ use crate::common::text::several;
 use engine::sim::free_play::FreePlay;
 use engine::sim::scene::{Gauge, Scene, Staging};
 use engine::sim::{
-    Actor, Cast, Cluster, Exhibit, Fact, Figure, Invariant, Item, ItemKind, Items, Layout,
-    Liveness, NodeId, NodeView, Observe, Params, Role, Shape, Tone, Trace, Transition, Tuning,
+    Actor, Cast, Cluster, Exchange, Exhibit, Fact, Figure, Invariant, Item, ItemKind, Items,
+    Layout, Liveness, NodeId, NodeView, Observe, Params, Role, Shape, Tone, Trace, Transition,
+    Tuning,
 };
 use std::ops::Range;
 
@@ -80,6 +81,13 @@ impl Observe for Chain {
             cluster.params().count(THREADS),
             several(memory.queue.len(), "request")
         ))
+    }
+    fn exchange(message: &Message) -> Option<Exchange> {
+        match message {
+            Message::Call { .. } => Some(Exchange::Asks),
+            Message::Done(_) => Some(Exchange::Serves),
+            _ => None,
+        }
     }
     fn role(stable: &Stable, memory: &Volatile) -> Role {
         match stable.percent {

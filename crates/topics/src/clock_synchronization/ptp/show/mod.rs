@@ -5,7 +5,7 @@ mod scene;
 
 use super::spec::truth::{self, Truth, readings};
 use super::spec::{self, CLOSE_US, error_us, slave, true_offset_us};
-use super::{Measured, Ptp, SWITCH, Slave, Timer, Volatile};
+use super::{MASTER, Measured, Ptp, SWITCH, Slave, Timer, Volatile};
 use crate::clock_synchronization::readings::{ahead, signed_ms};
 use crate::common::text::ms;
 use engine::sim::free_play::FreePlay;
@@ -41,6 +41,9 @@ impl Observe for Ptp {
         truth::observe(truth, seen);
     }
 
+    fn is_vital(_: &Cluster<'_, Self>, node: NodeId) -> bool {
+        node == MASTER || node == SWITCH
+    }
     fn role((): &(), memory: &Volatile) -> Role {
         match memory {
             Volatile::Master(_) => Role::leader("sets the time", "M"),

@@ -57,6 +57,9 @@ pub const LIVENESS: &[Liveness] = &[Liveness::new(
     |world| is_measured(world) || has_timer_above(world, world.params().us(INTERVAL)),
 )
 .behind_when(|world| {
+    running(world, FIRST_SLAVE..world.nodes()).next().is_none().then_some("no clock is running")
+})
+.starved_when(|world| {
     running(world, FIRST_SLAVE..world.nodes())
         .any(|node| !reaches_master(world, node))
         .then_some("a clock can't reach the grandmaster")

@@ -8,15 +8,15 @@ use super::spec::facts::{self, WRONG_US};
 use super::spec::invariants::{self, Nodes, is_server};
 use super::spec::truth::Truth;
 use super::spec::{self, reading, readings};
-use super::{Measured, Synchronization, Timer, Volatile, params};
+use super::{Measured, Message, Synchronization, Timer, Volatile, params};
 use crate::clock_synchronization::readings::{ahead, signed_ms, within_ms};
 use crate::common::text::{clock_ms, ms};
 use engine::sim::free_play::FreePlay;
 use engine::sim::scene::{Gauge, Scene, Staging};
 use engine::sim::{
-    Actor, Assumption, Cast, Cell, Cluster, EventMark, Exhibit, Fact, Figure, Invariant, Layout,
-    Ledger, LedgerRow, Liveness, NodeId, NodeView, Observation, Observe, Params, Role, Tone, Trace,
-    Transition, Tuning, list,
+    Actor, Assumption, Cast, Cell, Cluster, EventMark, Exchange, Exhibit, Fact, Figure, Invariant,
+    Layout, Ledger, LedgerRow, Liveness, NodeId, NodeView, Observation, Observe, Params, Role,
+    Tone, Trace, Transition, Tuning, list,
 };
 
 impl Observe for Synchronization {
@@ -62,6 +62,13 @@ impl Observe for Synchronization {
         spec::observe(truth, seen);
     }
 
+    fn exchange(message: &Message) -> Option<Exchange> {
+        match message {
+            Message::Request { .. } => Some(Exchange::Asks),
+            Message::Answer { .. } => Some(Exchange::Serves),
+            _ => None,
+        }
+    }
     fn role(_: &(), memory: &Volatile) -> Role {
         if memory.is_reference {
             Role::member("reference", "S", Tone::Neutral)

@@ -135,10 +135,9 @@ pub const LIVENESS: &[Liveness] = &[
         .stuck_when(why_silent)
         .behind_when(|world| {
             let asks_quorums = StoreKind::of(world.params()) == StoreKind::Quorum;
-            why_no_quorum(world, REPLICAS, majority(REPLICAS))
-                .filter(|_| asks_quorums)
-                .or_else(|| why_stalled(&world.cluster()))
+            why_no_quorum(world, REPLICAS, majority(REPLICAS)).filter(|_| asks_quorums)
         })
+        .starved_when(|world| why_stalled(&world.cluster()))
         .in_vain_when(&["client-gave-up"], &["write-returned", "read-returned"], |world, tries| {
             // A replica that asks a quorum adds two round trips to the client's own.
             let trips = if StoreKind::of(world.params()) == StoreKind::Quorum { 3 } else { 1 };

@@ -15,9 +15,9 @@ use engine::sim::free_play::{FreePlay, Work};
 use engine::sim::scene::{Board, Scene, Staging};
 use engine::sim::series::number;
 use engine::sim::{
-    Actor, Assumption, Cast, Cell, Cluster, Curve, Drawn, Exhibit, Fact, Figure, Guide, GuideKind,
-    Invariant, Item, ItemKind, Items, Layout, Ledger, LedgerRow, NodeId, NodeView, Observe, Params,
-    Point, Role, Scale, Series, Tone, Trace, Transition, Tuning, list,
+    Actor, Assumption, Cast, Cell, Cluster, Curve, Drawn, Exchange, Exhibit, Fact, Figure, Guide,
+    GuideKind, Invariant, Item, ItemKind, Items, Layout, Ledger, LedgerRow, NodeId, NodeView,
+    Observe, Params, Point, Role, Scale, Series, Tone, Trace, Transition, Tuning, list,
 };
 
 /// Requests of a queue that are drawn.
@@ -62,6 +62,12 @@ impl Observe for Balancing {
     }
     fn is_vital(_: &Cluster<'_, Self>, node: NodeId) -> bool {
         node == BALANCER
+    }
+    fn exchange(message: &Message) -> Option<Exchange> {
+        match message {
+            Message::Request(..) => Some(Exchange::Asks),
+            Message::Response(..) => Some(Exchange::Serves),
+        }
     }
     fn role(_: &(), volatile: &Volatile) -> Role {
         match volatile {

@@ -5,6 +5,7 @@ pub mod ghost;
 
 use super::message::{Command, Message};
 use super::params::{BATCH, KEYS, RETRY, rules};
+use super::rules::storage::NO_SUCH_KEY;
 use super::state::Volatile;
 use super::{MEMBERSHIP, Store};
 use crate::common::absence::absent;
@@ -65,6 +66,7 @@ pub const LIVENESS: &[Liveness] = &[
     Liveness::answers(move_us)
         .despite_down(|_, nodes| nodes.saturating_sub(2))
         .as_long_as(has_all_holders)
+        .rightly_refusing(&[NO_SUCH_KEY])
         .stuck_when(|world| too_slow(world).or_else(|| met_dead_node(world)))
         .behind_when(|world| {
             why_out_of_reach(world).or_else(|| why_held_up(world)).or_else(|| why_unanswered(world))

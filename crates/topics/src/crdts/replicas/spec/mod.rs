@@ -7,7 +7,7 @@ pub mod past;
 use super::Replicas;
 use super::params::{ROUND, SPREAD, Way};
 use crate::common::sources::FIXED_SETTING;
-use engine::sim::{Assumption, Liveness};
+use engine::sim::{Assumption, Liveness, NodeId, World};
 use invariants::replicas;
 
 const DELIVERY: &str = "eventual-delivery";
@@ -46,4 +46,15 @@ pub const LIVENESS: &[Liveness] = &[Liveness::new(
             })
         })
     },
-)];
+)
+.starved_when(|world| is_split(world).then_some("an update can't cross the partition"))];
+
+/// Whether running replicas on different sides of a partition have seen different updates.
+fn is_split(world: &World) -> bool {
+    let cluster = world.cluster();
+    let all: Vec<_> = replicas(&cluster, Way::shown(world.params())).collect();
+    let side = |node: &NodeId| world.groups().get(node.index());
+    all.iter().any(|(node, replica)| {
+        all.iter().any(|(other, copy)| side(node) != side(other) && replica.seen != copy.seen)
+    })
+}

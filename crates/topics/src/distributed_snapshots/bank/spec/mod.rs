@@ -7,7 +7,7 @@ use super::params::{CONSISTENT, METHOD, MONEY, Method, method};
 use super::{Bank, Message, OPENING_BALANCE};
 use crate::common::sources::FIXED_SETTING;
 use cut::{Crossing, Cut, disks, sum};
-use engine::sim::{Assumption, Broken, Choice, Cluster, Invariant, Liveness, World};
+use engine::sim::{Assumption, Broken, Choice, Cluster, Invariant, Liveness, Status, World};
 
 const PAPER: &str = "Chandy and Lamport 1985, section 2";
 const SAFETY: &[&str] = &[MONEY, CONSISTENT];
@@ -116,9 +116,21 @@ pub const LIVENESS: &[Liveness] = &[Liveness::new(
 )
 .moves_with(&["snapshot-right", "money-made", "money-missing"])
 .behind_when(|world| is_stuck(world).then_some("the snapshot needs a lost message"))
+.starved_when(|world| is_money_parked(world).then_some("all the money waits at a paused node"))
 .stuck_when(|world| {
     world.ghost::<Bank>()?.has_lost.then_some("a message was lost, and nobody sends it again")
 })];
+
+/// Whether no running node has money to send, and none is on its way to one.
+fn is_money_parked(world: &World) -> bool {
+    let cluster = world.cluster::<Bank>();
+    let is_paused = |node| world.status(node) == Status::Paused;
+    let mut transfers =
+        cluster.messages().filter(|(_, message)| matches!(message, Message::Transfer(_)));
+    cluster.ids().any(is_paused)
+        && cluster.up().all(|(node, account, _)| is_paused(node) || account.balance == 0)
+        && transfers.all(|(id, _)| is_paused(id.to))
+}
 
 /// Whether a message was lost, and none in flight can still complete the latest snapshot.
 pub fn is_stuck(world: &World) -> bool {

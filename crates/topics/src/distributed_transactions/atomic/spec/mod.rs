@@ -50,6 +50,9 @@ fn no_overdraft<C: Commit>(cluster: &Cluster<'_, Atomic<C>>) -> Result<(), Broke
 pub const DISKS: Assumption = Assumption::durable_disks("Gray and Lamport 2006, section 3.1");
 pub const TIMERS_FIT: Assumption = timing::TIMERS_FIT.only(&[TRANSFERS_END]);
 
+/// What the client of an aborted transfer is told.
+pub const ABORTED: &str = "it was aborted";
+
 /// Every protocol promises this with any number of nodes down, or says why it can't.
 pub const fn progress<C: Commit>() -> Liveness {
     Liveness::new(
@@ -59,6 +62,7 @@ pub const fn progress<C: Commit>() -> Liveness {
         is_over::<C>,
     )
     .moves_with(&["transfer-over"])
+    .rightly_refusing(&[ABORTED])
     .holding_up_work()
     .despite_down(|_, nodes| nodes)
     .behind_when(why_behind::<C>)

@@ -3,8 +3,9 @@
 pub mod past;
 
 use super::message::Message;
-use super::params::{ALL_OR_NOTHING, PATIENCE, Request};
+use super::params::{ALL_OR_NOTHING, PATIENCE, Request, is_choreographed};
 use super::{Id, Phase, STARTER, Saga, Step, StepState};
+use crate::common::absence::absent;
 use crate::common::timing::{TIMEOUT_TOO_SHORT, TIMERS_FIT, latency_us};
 use crate::distributed_transactions::atomic::banks;
 use crate::distributed_transactions::atomic::spec::lacks_a_node;
@@ -44,6 +45,9 @@ pub const ASSUMPTIONS: &[Assumption] = &[
     TIMERS_FIT.only(&[PROGRESS.name]),
 ];
 
+/// What the client of a saga that was undone is told.
+pub const UNDONE: &str = "it was undone";
+
 pub const PROGRESS: Liveness = Liveness::new(
     "sagas-end",
     "Every saga ends, done or undone.",
@@ -54,9 +58,10 @@ pub const PROGRESS: Liveness = Liveness::new(
     },
 )
 .moves_with(&["saga-done", "saga-undone"])
+.rightly_refusing(&[UNDONE])
 .holding_up_work()
 .behind_when(|world| {
-    if lacks_a_node(world) {
+    if lacks_a_link(world) {
         return Some("a saga needs every node");
     }
     if cannot_undo(world) {
@@ -82,6 +87,15 @@ fn has_lost_its_event(world: &World) -> bool {
     latest.is_some_and(|saga| saga.phase == Phase::Passed)
         && cluster.up().all(|(_, disk, _)| disk.outbox.is_empty())
         && cluster.messages().all(|(_, message)| matches!(message, Message::Ack(_)))
+}
+
+/// An orchestrator talks to every bank. Without one, each node talks only to the next.
+fn lacks_a_link(world: &World) -> bool {
+    if !is_choreographed(world.params()) {
+        return lacks_a_node(world);
+    }
+    (0..world.nodes())
+        .any(|node| absent(world, NodeId(node), [NodeId((node + 1) % world.nodes())]).is_some())
 }
 
 /// Whether a bank has less than an unfinished saga gave it.

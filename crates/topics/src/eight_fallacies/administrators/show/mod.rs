@@ -3,7 +3,7 @@
 mod free_play;
 
 use super::spec::{self, Totals};
-use super::{Administrators, Timer, Volatile, params};
+use super::{APPLICATION, Administrators, Timer, Volatile, params};
 use crate::eight_fallacies::{figure, figures, trouble};
 use engine::sim::free_play::{FreePlay, Work};
 use engine::sim::{
@@ -37,6 +37,9 @@ impl Observe for Administrators {
     }
     fn observe(totals: &mut Totals, seen: &Transition<'_, Self>) {
         spec::observe(totals, seen);
+    }
+    fn is_vital(_: &Cluster<'_, Self>, node: NodeId) -> bool {
+        node != APPLICATION
     }
     fn role((): &(), node: &Volatile) -> Role {
         match node {

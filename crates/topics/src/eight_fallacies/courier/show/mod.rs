@@ -38,6 +38,9 @@ impl Observe for Courier {
     fn observe(totals: &mut Totals, seen: &Transition<'_, Self>) {
         spec::observe(totals, seen);
     }
+    fn is_vital(_: &Cluster<'_, Self>, node: NodeId) -> bool {
+        node != CUSTOMER
+    }
     fn role(_: &Stable, node: &Volatile) -> Role {
         match node {
             Volatile::Customer => Role::client("paying", "C", Tone::Follower),

@@ -3,7 +3,7 @@
 mod free_play;
 
 use super::spec::{self, Totals};
-use super::{Encodings, Message, Order, Timer, Volatile, params};
+use super::{Encodings, Message, Order, SHOP, Timer, Volatile, params};
 use crate::eight_fallacies::{figure, figures, trouble};
 use engine::sim::free_play::{FreePlay, Work};
 use engine::sim::{
@@ -57,6 +57,9 @@ impl Observe for Encodings {
             Actor::the("warehouse", Figure::Mail),
         ];
         Cast::new(CAST)
+    }
+    fn is_vital(_: &Cluster<'_, Self>, node: NodeId) -> bool {
+        node != SHOP
     }
     fn role((): &(), node: &Volatile) -> Role {
         match node {

@@ -3,12 +3,12 @@
 mod free_play;
 
 use super::spec::{self, Totals};
-use super::{BANK, Orders, Stable, Timer, Volatile, params};
+use super::{BANK, Message, Orders, Stable, Timer, Volatile, params};
 use crate::eight_fallacies::{figure, figures, trouble};
 use engine::sim::free_play::{FreePlay, Work};
 use engine::sim::{
-    Actor, Assumption, Cast, Cluster, Exhibit, Fact, Figure, Invariant, Layout, Liveness, NodeId,
-    NodeView, Observe, Params, PlainName, Role, Tone, Trace, Transition, Tuning,
+    Actor, Assumption, Cast, Cluster, Exchange, Exhibit, Fact, Figure, Invariant, Layout, Liveness,
+    NodeId, NodeView, Observe, Params, PlainName, Role, Tone, Trace, Transition, Tuning,
 };
 use std::ops::Range;
 
@@ -34,6 +34,12 @@ impl Observe for Orders {
     }
     fn observe(totals: &mut Totals, seen: &Transition<'_, Self>) {
         spec::observe(totals, seen);
+    }
+    fn exchange(message: &Message) -> Option<Exchange> {
+        match message {
+            Message::Charge(_) => Some(Exchange::Asks),
+            Message::Receipt(_) => Some(Exchange::Serves),
+        }
     }
     fn role(_: &Stable, node: &Volatile) -> Role {
         match node {

@@ -4,12 +4,12 @@ mod free_play;
 
 use super::params::{self, PARTS};
 use super::spec::{self, Totals};
-use super::{Browser, Load, Page, SERVER, Timer, Volatile, browser, duration};
+use super::{Browser, Load, Message, Page, SERVER, Timer, Volatile, browser, duration};
 use crate::eight_fallacies::{figure, figures, trouble};
 use engine::sim::free_play::{FreePlay, Work};
 use engine::sim::{
-    Actor, Assumption, Cast, Cluster, Exhibit, Fact, Figure, Invariant, Layout, Liveness, NodeId,
-    NodeView, Observe, Params, Role, Tone, Trace, Transition, Tuning,
+    Actor, Assumption, Cast, Cluster, Exchange, Exhibit, Fact, Figure, Invariant, Layout, Liveness,
+    NodeId, NodeView, Observe, Params, Role, Tone, Trace, Transition, Tuning,
 };
 use std::ops::Range;
 
@@ -35,6 +35,12 @@ impl Observe for Page {
     }
     fn observe(totals: &mut Totals, seen: &Transition<'_, Self>) {
         spec::observe(totals, seen);
+    }
+    fn exchange(message: &Message) -> Option<Exchange> {
+        match message {
+            Message::Get(..) => Some(Exchange::Asks),
+            Message::Parts(..) => Some(Exchange::Serves),
+        }
     }
     fn role((): &(), node: &Volatile) -> Role {
         match node {

@@ -10,8 +10,8 @@ use crate::exactly_once::{number_of, retries};
 use engine::sim::free_play::FreePlay;
 use engine::sim::scene::{Scene, Staging};
 use engine::sim::{
-    Actor, Assumption, Cast, Cell, Cluster, EventMark, Exhibit, Fact, Figure, Invariant, Item,
-    ItemKind, Items, Layout, Ledger, LedgerRow, Liveness, NodeId, NodeView, Observe, Params,
+    Actor, Assumption, Cast, Cell, Cluster, EventMark, Exchange, Exhibit, Fact, Figure, Invariant,
+    Item, ItemKind, Items, Layout, Ledger, LedgerRow, Liveness, NodeId, NodeView, Observe, Params,
     PlainName, Role, Tone, Trace, Transition, Tuning, list,
 };
 use std::ops::Range;
@@ -101,6 +101,13 @@ impl Observe for Payment {
     }
     fn is_vital(_: &Cluster<'_, Self>, node: NodeId) -> bool {
         node == SERVICE
+    }
+    fn exchange(message: &Message) -> Option<Exchange> {
+        match message {
+            Message::Charge(_) => Some(Exchange::Asks),
+            Message::Receipt(_) => Some(Exchange::Serves),
+            _ => None,
+        }
     }
     fn role(disk: &Stable, memory: &Volatile) -> Role {
         match memory {

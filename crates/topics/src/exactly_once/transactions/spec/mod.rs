@@ -42,10 +42,9 @@ pub const LIVENESS: &[Liveness] = &[Liveness::new(
 )
 .holding_up_work()
 .despite_down(|_, _| 1)
+.succeeds_with(&["committed"])
+.starved_when(|world| is_blocked(world).then_some("an abandoned transaction holds readers up"))
 .behind_when(|world| {
-    if is_blocked(world) {
-        return Some("an abandoned transaction holds readers up");
-    }
     if is_finished(world) {
         return None;
     }

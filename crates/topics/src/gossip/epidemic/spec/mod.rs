@@ -77,9 +77,12 @@ pub const LIVENESS: &[Liveness] = &[Liveness::new(
     (spreads_rumors(params) && params.count(BACKUP_ROUNDS) == 0)
         .then_some("nothing backs up a rumor that misses a node")
 })
-.behind_when(|world| {
-    let stranded = world.ghost::<Epidemic>()?.stranded(world);
-    (!stranded.is_empty()).then_some("the news can't cross the cut")
+.starved_when(|world| {
+    let story = world.ghost::<Epidemic>()?;
+    if !story.stranded(world).is_empty() {
+        return Some("the news can't cross the cut");
+    }
+    story.why_held_up(world)
 })];
 
 /// News takes a few rounds for each node of a ring, and waits for a bridge to be picked.

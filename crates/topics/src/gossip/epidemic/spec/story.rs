@@ -2,12 +2,14 @@
 //! how far the latest news has come.
 
 use super::repair::{self, Repair};
+use crate::common::reach::running;
 use crate::gossip::epidemic::entry::{Entry, Key, Version};
-use crate::gossip::epidemic::params::{DELETED_STAYS, NEWER_STAYS, ONLY_WRITTEN};
+use crate::gossip::epidemic::params::{DELETED_STAYS, NEWER_STAYS, ONLY_WRITTEN, topology};
 use crate::gossip::epidemic::rules::is_expired;
+use crate::gossip::epidemic::topology::Topology;
 use crate::gossip::epidemic::{Epidemic, Message, Stable, Volatile};
 use engine::sim::sorted::{SortedMap, SortedSet};
-use engine::sim::{Broken, Choice, Cluster, NodeId, Transition, World};
+use engine::sim::{Broken, Choice, Cluster, NodeId, Status, Transition, World};
 
 /// What a node has had under a key.
 #[derive(Clone, Copy, PartialEq, Hash, Debug)]
@@ -189,6 +191,36 @@ impl Story {
         let side = |node: &NodeId| world.groups().get(node.index()).copied();
         let informed: SortedSet<_> = self.know.iter().map(side).collect();
         self.up.iter().copied().filter(|node| !informed.contains(&side(node))).collect()
+    }
+
+    /// Why nodes that have stopped keep the latest news from some node that is up.
+    pub(super) fn why_held_up(&self, world: &World) -> Option<&'static str> {
+        let nodes = world.nodes();
+        let is_running = |node: &NodeId| world.status(*node) == Status::Up;
+        let mut reached: SortedSet<NodeId> = self.know.iter().copied().filter(is_running).collect();
+        if reached.is_empty() || self.know.len() == self.up.len() {
+            return None;
+        }
+        if self.up.iter().any(|node| !is_running(node) && !self.know.contains(node)) {
+            return Some("a paused node can't hear the news");
+        }
+        let topology = topology(world.params());
+        if topology == Topology::Everyone || running(world, 0..nodes).count() == usize::from(nodes)
+        {
+            return None;
+        }
+
+        let mut tellers: Vec<NodeId> = reached.iter().copied().collect();
+        while let Some(node) = tellers.pop() {
+            for nth in 0..topology.partners(nodes, node) {
+                let partner = topology.partner(nodes, node, nth);
+                if is_running(&partner) && reached.insert(partner) {
+                    tellers.push(partner);
+                }
+            }
+        }
+        let is_out_of_reach = running(world, 0..nodes).any(|node| !reached.contains(&node));
+        is_out_of_reach.then_some("the news can't get past a node that has stopped")
     }
 
     /// Counts a node among those that it belongs to.

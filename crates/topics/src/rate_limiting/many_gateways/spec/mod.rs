@@ -12,7 +12,7 @@ use crate::common::sources::{FIXED_SETTING, PLAYGROUND_LIMIT};
 use crate::common::text::seconds;
 use crate::rate_limiting::limits::Answer;
 use engine::sim::{
-    Acted, Assumption, Bindings, Cluster, Fact, Invariant, Liveness, NodeId, Observation,
+    Acted, Assumption, Bindings, Cluster, Fact, Invariant, Liveness, NodeId, Observation, World,
 };
 use tally::Tally;
 
@@ -72,14 +72,17 @@ pub const LIVENESS: &[Liveness] = &[Liveness::new(
             || world.ghost::<Shared>().is_none_or(|tally| tally.refusal.is_none())
     },
 )
-.moves_with(&["request-passed"])
-.stuck_when(|world| match world.ghost::<Shared>()? {
-    Tally { refusal: Some(true), .. } => {
-        Some("the store doesn't answer in time, and the gateways fail closed")
-    }
-    tally => tally.was_set_back.then_some("the store's clock was set back"),
+.moves_with(&["request-passed", "request-refused"])
+.succeeds_with(&["request-passed"])
+.stuck_when(|world| {
+    let was_set_back = world.ghost::<Shared>()?.was_set_back;
+    why_closed(world).or(was_set_back.then_some("the store's clock was set back"))
 })
 .behind_when(|world| {
+    let has_no_gateway = running(world, 1..world.nodes()).next().is_none();
+    has_no_gateway.then_some("no gateway is running").or_else(|| why_closed(world))
+})
+.starved_when(|world| {
     let params = world.params();
     let asks_store = !matches!(params::counting(params), Counting::Reports | Counting::Shares);
     let refuses_alone = asks_store && params.count(RATE_PER_S) > 0 && !params::fails_open(params);
@@ -87,6 +90,12 @@ pub const LIVENESS: &[Liveness] = &[Liveness::new(
     (refuses_alone && running(world, 1..world.nodes()).any(is_cut_off))
         .then_some("a gateway can't reach the store, and fails closed")
 })];
+
+/// A refusal over the limit is the limiter's job, but one for lack of the store is a failure.
+fn why_closed(world: &World) -> Option<&'static str> {
+    let has_failed = world.ghost::<Shared>()?.refusal == Some(true);
+    has_failed.then_some("the store doesn't answer in time, and the gateways fail closed")
+}
 
 /// Whether the counter will get its expiry once this message has arrived.
 fn leads_to_expiry(seen: &Cluster<'_, Shared>, to: NodeId, message: &Message) -> bool {

@@ -5,15 +5,17 @@ mod free_play;
 mod scene;
 
 use super::spec::record::Record;
-use super::{Client, GATEWAY, Gateway, OneGateway, Timer, Volatile, Waiting, params, spec};
+use super::{
+    Client, GATEWAY, Gateway, Message, OneGateway, Timer, Volatile, Waiting, params, spec,
+};
 use crate::common::text::seconds;
 use crate::rate_limiting::limits::{Limiter, State};
 use engine::sim::free_play::FreePlay;
 use engine::sim::scene::{Gauge, Scene, Staging};
 use engine::sim::{
-    Actor, Assumption, Cast, Cluster, Exhibit, Fact, Figure, Invariant, Item, ItemKind, Items,
-    Layout, Liveness, NodeId, NodeView, Observe, Params, PlainName, Role, Tone, Trace, Transition,
-    Tuning, list,
+    Actor, Assumption, Cast, Cluster, Exchange, Exhibit, Fact, Figure, Invariant, Item, ItemKind,
+    Items, Layout, Liveness, NodeId, NodeView, Observe, Params, PlainName, Role, Tone, Trace,
+    Transition, Tuning, list,
 };
 use std::ops::Range;
 
@@ -64,6 +66,12 @@ impl Observe for OneGateway {
         vec![Items::new(&LEFT, clients.flat_map(left), |client| {
             Item::new(cluster.names().short(client), Tone::Good)
         })]
+    }
+    fn exchange(message: &Message) -> Option<Exchange> {
+        match message {
+            Message::Request { .. } => Some(Exchange::Asks),
+            Message::Passed { .. } | Message::Refused { .. } => Some(Exchange::Serves),
+        }
     }
     fn role((): &(), volatile: &Volatile) -> Role {
         match volatile {

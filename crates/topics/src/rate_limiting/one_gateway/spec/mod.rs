@@ -74,7 +74,8 @@ pub const LIVENESS: &[Liveness] = &[Liveness::new(
     |params, _| 2 * params::limit(params).window_us.unsigned_abs() + gap_us(params) + 1_000_000,
     |world| world.ghost::<OneGateway>().is_none_or(|record| record.round == 0),
 )
-.moves_with(&["request-passed"])
+.moves_with(&["request-passed", "request-refused"])
+.succeeds_with(&["request-passed"])
 .stuck_when(|world| {
     if world.ghost::<OneGateway>()?.was_set_back {
         return Some("the gateway's clock was set back");
@@ -82,10 +83,12 @@ pub const LIVENESS: &[Liveness] = &[Liveness::new(
     has_old_timer(world).then_some("a client still waits as long as at its earlier rate")
 })
 .behind_when(|world| {
-    if running(world, OneGateway::clients(world.nodes())).next().is_none() {
-        return Some("no client is running");
-    }
-
+    running(world, OneGateway::clients(world.nodes()))
+        .next()
+        .is_none()
+        .then_some("no client is running")
+})
+.starved_when(|world| {
     let is_cut_off = |node| world.is_cut(node, GATEWAY) || world.is_cut(GATEWAY, node);
     let is_waiting =
         |memory: &Volatile| matches!(memory, Volatile::Client(Client { open: 1.., .. }));

@@ -108,9 +108,15 @@ pub fn reporting(cluster: &Cluster<'_, Chain>) -> Vec<NodeId> {
 
 /// A cut from a server to its successor, which the master can't see because it hears from both.
 pub fn cut_link(cluster: &Cluster<'_, Chain>) -> Option<(NodeId, NodeId)> {
-    let order = reporting(cluster);
+    let world = cluster.world();
+    let is_heard = |server: &NodeId| {
+        is_member(cluster, *server)
+            && world.status(*server) == Status::Up
+            && !world.is_cut(*server, master(world.nodes()))
+    };
+    let order: Vec<NodeId> = servers(cluster)?.order.iter().copied().filter(is_heard).collect();
     let mut links = order.iter().copied().zip(order.iter().copied().skip(1));
-    links.find(|(from, to)| cluster.world().is_cut(*from, *to))
+    links.find(|(from, to)| world.is_cut(*from, *to))
 }
 
 pub const FACTS: &[Fact<Chain>] = &[
