@@ -43,11 +43,11 @@ def on_reset(node, sender, last):
 fn answers_that_differ_only_in_the_order_of_a_dict_are_equal() {
     let source = "\
 def on_first_start(node):
-    node.disk.count = 0
+    node.disk.asked = 0
 def request_generate(node, request):
-    node.disk.count += 1
-    fields = [('node', node.id), ('n', node.disk.count // 2)]
-    reply(request, [dict(fields if node.disk.count % 2 else reversed(fields))])
+    node.disk.asked += 1
+    fields = [('node', node.id), ('n', node.disk.asked // 2)]
+    reply(request, [dict(fields if node.disk.asked % 2 else reversed(fields))])
 ";
     assert_eq!(failure(task("unique-ids"), source).promise, "no-id-twice");
 }
