@@ -1,4 +1,4 @@
-//! What turns a file's bytes into text. The tables of encodings are large, so all that needs them
+//! What turns a file's bytes into text. The code pages' tables are large, so all that needs them
 //! loads when a file is first opened.
 
 use encoding_rs::{Encoding, UTF_8};
