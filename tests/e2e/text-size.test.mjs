@@ -13,7 +13,10 @@ for (const [name, settings] of Object.entries(WINDOWS)) {
   readerTest.slow(`on a ${name}, the passage in the middle of the window stays there at either size`, settings, async (page) => {
     await openLesson(page, '', 'lessons/06-distributed-transactions/');
     const passage = page.locator('.prose > p:not(.section-run)').nth(15);
-    await passage.evaluate((one) => one.scrollIntoView({ block: 'center', behavior: 'instant' }));
+    await passage.evaluate((one) => {
+      const { top, height } = one.getBoundingClientRect();
+      scrollBy({ top: top + height / 2 - innerHeight / 2, behavior: 'instant' });
+    });
     const toggle = page.getByRole('button', { name: 'Larger text' });
 
     for (const size of ['large', 'usual']) {
