@@ -21,6 +21,8 @@ const EXAMPLE: (&str, &str) =
 const SHARED: (&str, &str) =
     ("A run from a link", "Press Play to continue, or rewind to see what led up to this.");
 const FAILING: (&str, &str) = ("A run that breaks it", "");
+const MENDED: (&str, &str) =
+    (SHARED.0, "This run no longer breaks a promise. Press Play to watch it.");
 const NO_LONGER_FAILS: &str = "This run broke a promise when the link was made, but it doesn't today. The workbench has been corrected since. Press Check for a new verdict.";
 const FAILS_OTHERWISE: &str = "This run still breaks a promise, but it doesn't go as it did when the link was made. The workbench has been corrected since.";
 
@@ -123,7 +125,7 @@ impl Staged {
         Ok(match run.fails_us.and_then(|fails_us| change(&external.scenario, run, fails_us)) {
             Some(Change::Holds) => {
                 let plain = Run::new(run.nodes, run.seed, run.network, run.journal.clone());
-                (self.hosting(&plain, SHARED), Some(NO_LONGER_FAILS))
+                (self.hosting(&plain, MENDED), Some(NO_LONGER_FAILS))
             }
             Some(Change::FailsOtherwise) => (external, Some(FAILS_OTHERWISE)),
             None => (external, None),
