@@ -98,13 +98,13 @@ pub(super) fn has_given_up(world: &World, node: NodeId) -> bool {
 fn why_unserved(world: &World) -> Option<&'static str> {
     let needed = needed(world.params(), world.nodes());
     let lacks_quorum = |node| present(world, node, 0..world.nodes()) < needed;
-    let was_refused = |node| {
+    let is_let_down = |node| {
         let last = world.operations().iter().rfind(|request| request.node == node);
-        last.is_some_and(|last| matches!(last.done, Some((_, Outcome::Refused(_)))))
+        last.is_some_and(|last| !matches!(last.done, Some((_, Outcome::Done(_)))))
     };
     let cluster = world.cluster::<ReplicatedRegister>();
     let is_unserved = cluster.up().any(|(node, _, memory)| {
-        let is_asked = !memory.rounds.is_empty() || was_refused(node);
+        let is_asked = !memory.rounds.is_empty() || is_let_down(node);
         has_given_up(world, node) || (is_asked && lacks_quorum(node))
     });
     is_unserved.then_some("some clients get no response")

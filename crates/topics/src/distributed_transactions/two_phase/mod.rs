@@ -79,10 +79,11 @@ impl Commit for TwoPhase {
     }
     fn why_blocked(cluster: &Cluster<'_, Atomic<Self>>) -> Option<&'static str> {
         let is_blocked = |(node, tx)| free_play::is_blocked(cluster, node, tx);
-        undecided(cluster)
-            .into_iter()
-            .any(is_blocked)
-            .then_some("a bank can't reach the coordinator")
+        let why = match cluster.status(COORDINATOR) {
+            Status::Down => "the coordinator is down",
+            _ => "a bank can't reach the coordinator",
+        };
+        undecided(cluster).into_iter().any(is_blocked).then_some(why)
     }
 
     fn why_stuck(world: &World) -> Option<&'static str> {
