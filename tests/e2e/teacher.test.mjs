@@ -56,10 +56,10 @@ async function problems(page, link = page.getByRole('link', { name: 'Print a wor
   const [tab] = await Promise.all([page.context().waitForEvent('page'), link.click()]);
   await tab.locator('.ex-board').first().waitFor();
   const boards = await tab.locator('.ex-board').allTextContents();
-  const address = tab.url();
-  const after = (/** @type {string} */ type) => tab.evaluate((name) => dispatchEvent(new Event(name)) && location.href, type);
-  assert.doesNotMatch(String(await after('beforeprint')), /#./, 'the margin of a printed sheet has no seed');
-  assert.equal(await after('afterprint'), address);
+  await eventuallyIs('the fragment, which a printed margin would show', async () => new URL(tab.url()).hash, '');
+  await tab.reload();
+  await tab.locator('.ex-board').first().waitFor();
+  assert.deepEqual(await tab.locator('.ex-board').allTextContents(), boards);
   await tab.close();
   return boards;
 }

@@ -11,7 +11,6 @@ use crate::ui::pages::start::Parts;
 use crate::ui::pages::teach::shelf;
 use crate::ui::pictures::exercise::{Board, Marks};
 use crate::ui::widgets::markup::alert;
-use gloo::events::EventListener;
 use wasm_bindgen::JsValue;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
@@ -24,6 +23,8 @@ const WIDTH_PX: f32 = 670.0;
 
 /// The error is a sentence.
 pub async fn open(parts: &'static Parts, fragment: String) -> Result<Html, String> {
+    let fragment =
+        if fragment.is_empty() { hidden_fragment().unwrap_or_default() } else { fragment };
     let sheet =
         if fragment.is_empty() { Worksheet::default() } else { Worksheet::decode(&fragment)? };
     let mut problems = Vec::new();
@@ -59,8 +60,7 @@ impl PartialEq for Props {
 fn Versions(props: &Props) -> Html {
     let count = use_state_eq(|| VERSIONS_AT_FIRST);
     use_effect_with(props.sheet.encode(), |fragment| {
-        let listeners = hide_from_paper(fragment.clone());
-        move || drop(listeners)
+        hide_fragment(fragment);
     });
     let set_count = count.setter();
     let onchange = move |event: Event| {
@@ -78,7 +78,7 @@ fn Versions(props: &Props) -> Html {
                 <select class="select" id="versions" {onchange}>{ for (1..=VERSIONS.len()).map(option) }</select>
                 <button class="btn btn-main" type="button" {onclick}>{ "Print" }</button>
                 <p>
-                    { "Each version starts a page, and the keys come last. This page's address opens the keys too, so keep it from the class." }
+                    { "Each version starts a page, and the keys come last. The teacher's page keeps this under “Your earlier worksheets”." }
                     if props.problems.len() < props.sheet.assignment.items.len() { { " Only exercises are printed." } }
                 </p>
             </div>
@@ -87,18 +87,15 @@ fn Versions(props: &Props) -> Html {
     }
 }
 
-/// Browsers print the address in the margin of each sheet, and its fragment opens the keys.
-fn hide_from_paper(fragment: String) -> Option<[EventListener; 2]> {
-    let window = page::window()?;
-    let history = window.history().ok()?;
-    // If the browser refuses, the teacher's page still lists the worksheet.
-    let restore = move |_: &Event| {
-        _ = history.replace_state_with_url(&JsValue::NULL, "", Some(&fragment));
-    };
-    Some([
-        EventListener::new(&window, "beforeprint", |_| page::forget_fragment()),
-        EventListener::new(&window, "afterprint", restore),
-    ])
+/// Browsers print the address in the margin of each sheet, and its fragment opens the keys. So that
+/// moves into the state of the history's entry, where a reload finds it.
+fn hide_fragment(fragment: &str) -> Option<()> {
+    let history = page::window()?.history().ok()?;
+    history.replace_state_with_url(&JsValue::from_str(fragment), "", Some(&page::address())).ok()
+}
+
+fn hidden_fragment() -> Option<String> {
+    page::window()?.history().ok()?.state().ok()?.as_string()
 }
 
 /// Stores what it shows, so that the teacher finds the same keys later.
