@@ -1,7 +1,7 @@
 // On a phone, each passage's still stands in the text.
 
 import assert from 'node:assert/strict';
-import { LAPTOP, TOUCH, assertAccessible, eventually, eventuallyIs, readerTest } from './harness.mjs';
+import { LAPTOP, TOUCH, assertAccessible, eventuallyIs, readerTest } from './harness.mjs';
 import { LESSON, caption, dock, live, openLesson } from './lesson.mjs';
 import { scenario } from './text.mjs';
 
@@ -60,20 +60,6 @@ readerTest.slow('the opening’s still leads back to the opening, also from the 
   assert.equal(await page.locator('.stage').count(), 1, 'no still counts as a stage');
 });
 
-readerTest.slow('a still that cannot be loaded says so, and tries again', { ...PHONE, expected: [/ERR_FAILED/] }, async (page) => {
-  await openRoots(page);
-  await page.route(FILE, (route) => route.abort());
-  await openLesson(page);
-  const opening = page.locator('.still').first();
-  await opening.locator('[data-missing]').waitFor();
-
-  await page.unroute(FILE);
-  await bringUp(atWork(page));
-  await picture(atWork(page)).waitFor();
-  await bringUp(opening);
-  await eventually('the note goes', async () => (await opening.locator('[data-missing]').count()) === 0);
-});
-
 readerTest('a laptop neither shows nor fetches the stills', { viewport: LAPTOP }, async (page) => {
   const fetched = [];
   page.on('request', (request) => fetched.push(request.url()));
@@ -96,9 +82,10 @@ readerTest.slow('stills that do not arrive leave their captions, and come withou
   assert.ok((await atWork(page).boundingBox()).height < 100);
 
   await page.unroute(FILE);
-  const last = page.locator('.prose > .still').last();
-  await bringUp(last);
-  await picture(last).waitFor({ state: 'attached' });
-  const rules = await picture(last).evaluate((one) => [...one.getRootNode().adoptedStyleSheets[0].cssRules].map((rule) => rule.constructor.name));
+  await bringUp(page.locator('.site-foot'));
+  await bringUp(atWork(page));
+  await picture(atWork(page)).waitFor();
+  assert.equal(await page.locator('.still [data-missing]').count(), 0);
+  const rules = await picture(atWork(page)).evaluate((one) => [...one.getRootNode().adoptedStyleSheets[0].cssRules].map((rule) => rule.constructor.name));
   assert.ok(rules.includes('CSSStyleRule') && !rules.includes('CSSFontFaceRule'));
 });
