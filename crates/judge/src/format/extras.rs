@@ -126,13 +126,14 @@ impl Column {
         let refusals: Vec<bool> = self.texts.iter().map(says_no).collect();
         let mut choices = vec![with(&|id| refusals[id])];
 
-        // In codes or in another language, any of a few texts may mean success. If the column may
-        // just as well hold the keys, only the usual text is taken for that.
+        // In codes or in another language, any of a few texts may mean success. If the column has
+        // words that say no, or may just as well hold the keys, only its usual text is taken for that.
+        let is_opaque = has_keys && !refusals.contains(&true);
         if !has_outcomes && !self.is_familiar && self.texts.len() <= OUTCOMES_MAX + 1 {
             for success in 0..self.texts.len() {
                 let failures = with(&|id| id != success);
                 let is_usual = 2 * failures.len() < successes.len();
-                if (has_keys || is_usual) && !choices.contains(&failures) {
+                if (is_opaque || is_usual) && !choices.contains(&failures) {
                     choices.push(failures);
                 }
             }

@@ -65,6 +65,7 @@ fn a_column_that_may_be_the_outcome_or_the_result_does_so_too() {
     for (columns, rows, expected) in [
         ("key,value,applied", "write,x,1,true; write,x,2,false; read,x,1,true", "“applied” was"),
         ("key,value,code", "write,x,1,200; write,x,2,503; read,x,1,200", "“code” was"),
+        ("key,value,lost", "write,x,1,false; write,x,2,true; read,x,1,false", "“lost”"),
         ("value,Ergebnis", "write,1,gut; write,2,Fehler; read,1,gut", "“Ergebnis”"),
         ("key,value,status,error", "write,x,1,ok,; write,x,2,ok,reset; read,x,1,ok,", "“error”"),
         ("key,value,result", "write,x,1,; read,x,,1", "“result”"),

@@ -3,7 +3,7 @@
 
 use super::times::{DAY, ONE, Time};
 use chrono::format::{Parsed, StrftimeItems, parse_and_remainder};
-use chrono::{NaiveDate, Timelike as _};
+use chrono::{DateTime, NaiveDate, Timelike as _};
 use std::borrow::Cow;
 use std::collections::BTreeSet;
 
@@ -66,6 +66,12 @@ pub fn short_layout(dates: &BTreeSet<String>, has_others: bool) -> Option<&'stat
 
 /// Reads a time of day, with a date before it or not.
 pub fn read(cell: &str, short_layout: Option<&str>) -> Option<Moment> {
+    // The commonest layout has a parser of its own, which is several times as fast.
+    let has_offset = matches!(cell.as_bytes(), [.., b'Z'] | [.., b'+' | b'-', _, _, b':', _, _]);
+    if has_offset && let Ok(zoned) = DateTime::parse_from_rfc3339(cell) {
+        let time = time(zoned.timestamp(), zoned.timestamp_subsec_nanos());
+        return Some(Moment { time, has_date: true, has_seconds: true, zone: None });
+    }
     if let Some(date) = short_date(cell) {
         return moment(Some(read_short(date, short_layout?)?), &cell[date.len()..]);
     }
@@ -73,7 +79,8 @@ pub fn read(cell: &str, short_layout: Option<&str>) -> Option<Moment> {
         return moment(None, cell);
     }
 
-    let text = start("%A", cell).map_or(cell, |(_, rest)| rest.trim_start_matches([',', ' ']));
+    let weekday = cell.starts_with(char::is_alphabetic).then(|| start("%A", cell)).flatten();
+    let text = weekday.map_or(cell, |(_, rest)| rest.trim_start_matches([',', ' ']));
     let has_year_first = text.bytes().take(4).all(|byte| byte.is_ascii_digit());
     let layouts = if has_year_first { &YEAR_FIRST[..] } else { &YEAR_LATER[..] };
     layouts.iter().find_map(|layout| {
@@ -115,8 +122,7 @@ fn moment(date: Option<NaiveDate>, text: &str) -> Option<Moment> {
             Some(date) => date.and_time(of_day).and_utc().timestamp(),
             None => of_day.num_seconds_from_midnight().into(),
         };
-        let time = Time::from(seconds - i64::from(offset.unwrap_or(0))) * ONE
-            + Time::from(of_day.nanosecond()) * (ONE / 1_000_000_000);
+        let time = time(seconds - i64::from(offset.unwrap_or(0)), of_day.nanosecond());
         Some(Moment {
             time: if date.is_some() { time } else { time.rem_euclid(DAY) },
             has_date: date.is_some(),
@@ -126,9 +132,13 @@ fn moment(date: Option<NaiveDate>, text: &str) -> Option<Moment> {
     })
 }
 
+fn time(seconds: i64, nanoseconds: u32) -> Time {
+    Time::from(seconds) * ONE + Time::from(nanoseconds) * (ONE / 1_000_000_000)
+}
+
 /// In seconds. Go, Java, and JavaScript add the zone's name, which says nothing more.
 fn offset(zone: &str) -> Option<i32> {
-    let word = zone.split([' ', '[', '(']).next()?;
+    let word = zone.split([' ', '[', '(']).next().filter(|word| !word.is_empty())?;
     match word.strip_prefix("UTC").or_else(|| word.strip_prefix("GMT")) {
         Some("") => (word == zone).then_some(0),
         digits => {
