@@ -33,6 +33,7 @@ const RECORDERS: [(&str, &[&str]); 5] = [
             "golden_links_of_format_5_end_where_they_ended",
             "golden_links_of_format_6_open_whole",
             "golden_links_of_format_8_open_whole_and_say_if_they_were_cut",
+            "golden_links_of_format_9_open_whole",
         ],
     ),
     (
