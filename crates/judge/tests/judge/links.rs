@@ -2,8 +2,8 @@
 
 use crate::read;
 use crate::report;
-use judge::format::lines;
-use judge::{Model, Verdict, link};
+use judge::format::{Options, Reading, lines, read_with};
+use judge::{Budget, Model, Verdict, link};
 
 /// Each line has a data type, a sign for the verdict of each of its models, and a fragment.
 const GOLDEN: &str = include_str!("../golden/links-v1.txt");
@@ -26,6 +26,19 @@ fn a_golden_link_opens_whole_and_gets_the_verdicts_it_had() {
         };
         let found: String = report(&parsed.history).verdicts.iter().map(sign).collect();
         assert_eq!(found, signs, "{text}");
+    }
+}
+
+#[test]
+fn a_golden_link_with_a_doubt_stays_undecided() {
+    for fragment in include_str!("../golden/links-v1-doubts.txt").lines() {
+        let (text, _) = link::decode(fragment.strip_prefix(link::PREFIX).unwrap()).unwrap();
+        let Reading { parsed, mut terms, .. } = read_with(&text, &Options::default(), &mut |_| {});
+        assert_eq!(parsed.error, None);
+
+        let mut budget = Budget::new(Budget::LARGE_STEPS);
+        let found = terms.take_own_order().check(&parsed.history, Model::Linearizable, &mut budget);
+        assert!(matches!(terms.qualify(found), Verdict::Undecided(_)), "{text}");
     }
 }
 
