@@ -4,7 +4,7 @@ import { playFramesUntil, realFrames, withFramesHeld } from './frames.mjs';
 import { assertAccessible, eventuallyIs } from './harness.mjs';
 import { control, follow, isThere, key, linkOf, openTool, promise, tab, task } from './lesson.mjs';
 import { lessonTest } from './tests.mjs';
-import { search, setUp } from './text.mjs';
+import { experiment, search, setUp, tryButton } from './text.mjs';
 
 const SEARCH = 'search-double-vote';
 
@@ -58,6 +58,8 @@ lessonTest('what a search finds is told as a story in the lesson’s view, is a 
 });
 
 lessonTest.slow('the states of a search can be walked over, by mouse and by key, and each is a moment of a run', async (page) => {
+  // The test above leaves a received run at this card, which stays there until the card is asked for.
+  await tryButton(await experiment(page, SEARCH)).click();
   await search(page, SEARCH);
   await page.locator('.explore-states > summary').click();
   // The one that is broken, where a click selects and a button goes.
