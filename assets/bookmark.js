@@ -55,9 +55,9 @@
   addEventListener("load", () => document.fonts.ready.then(() => requestAnimationFrame(restore)));
   new ResizeObserver(() => scrollY === restoredY && restore()).observe(text);
 
-  // The address may still name a run or the tour from a part of the text that the reader has left. It would replace this place's picture.
+  // The address may still name a run from a part of the text that the reader has left. It would replace this place's picture.
   const { hash } = location;
-  if (!/^#(?:[as]=|tour$)/.test(hash)) return;
+  if (!/^#[as]=/.test(hash)) return;
 
   const preset = document.getElementById(hash.slice(1))?.closest(".preset");
   const sources = preset ? [preset] : [...text.querySelectorAll("a")].filter((link) => link.hash === hash);

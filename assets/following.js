@@ -204,7 +204,7 @@ import * as reading from "./following/reading.js";
 
   const followAddress = () => {
     const line = addressed();
-    if (line || /=|^#tour$/.test(location.hash)) use(line);
+    if (line || /=|^#(?:tour|story)$/.test(location.hash)) use(line);
     else if (!location.hash) show({ ...state, asked: undefined });
   };
   addEventListener("hashchange", followAddress);

@@ -9,7 +9,7 @@
   const READING_LINE = 0.4;
   const SECTIONS = ".prose :is(h2, h3, .fold-body, .experiment, .pseudocode)[id]";
   /** Other fragments may hold a reader's own files, which must not leave the page. */
-  const OPENS_RUN = /^#(?:[asv]=|play=|watch=|tour$)/;
+  const OPENS_RUN = /^#(?:[asv]=|play=|watch=|tour$|story(?:=|$))/;
   const TOO_LONG = "Its link is too long for this form. Please paste it here, from Share.";
 
   const link = document.getElementById("report");

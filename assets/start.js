@@ -97,9 +97,9 @@
     target.closest?.(".invitation button")?.closest("[data-exercise]")?.setAttribute("data-waiting", "");
   }, { capture: true });
 
-  // A link to the run, tour, or exercise that the address already names opens it again.
+  // A link to the run, story, or exercise that the address already names opens it again.
   addEventListener("click", ({ target }) => {
-    const link = target.closest?.("a[href^='#s=']:not(.picture-sheet), a[href^='#e='], a[href^='#play='], a[href^='#practice='], a[href^='#watch='], a[href='#tour']");
+    const link = target.closest?.("a[href^='#s=']:not(.picture-sheet), a[href^='#e='], a[href^='#play='], a[href^='#practice='], a[href^='#watch='], a[href='#story']");
     if (link?.hash === location.hash) dispatchEvent(new Event("hashchange"));
   });
 })();

@@ -1,5 +1,5 @@
 // Applies the reader's theme, text size, controls, route and division of the playground before the first paint, and what the address asks for: to stand in
-// another page (?embed), to be shown to a room (?present), or to begin with another run than the page has drawn (#s=, #a=, #v=, #tour). Keeps the
+// another page (?embed), to be shown to a room (?present), or to begin with another run than the page has drawn (#s=, #a=, #v=, #story). Keeps the
 // buttons for these working with or without the wasm module. Preloads the italic font where the first paint needs it.
 (() => {
   const root = document.documentElement;
@@ -22,9 +22,16 @@
   // How much of the lab the panel gets, in percent (assets/divider.js writes it).
   const percent = Number(remembered(`faultline.panel-width.${location.pathname}`));
   if (percent >= 20 && percent <= 80) root.style.setProperty("--panel-width", `${percent}%`);
-  if (/^#(?:[aehsvw]=|play=|watch=|tour$)/.test(location.hash)) root.dataset.linked = "";
+  if (/^#(?:[aehsvw]=|play=|watch=|tour$|story(?:=|$))/.test(location.hash)) root.dataset.linked = "";
+  // A lesson's story has the window from the first paint on (styles/story.css). Once the program has started, it says when that ends.
+  const markStory = () => {
+    const isAsked = /^#(?:tour$|story(?:=|$))/.test(location.hash) && /\/lessons\/[^/]+\/$/.test(location.pathname);
+    if (!("started" in root.dataset)) root.toggleAttribute("data-story", isAsked);
+  };
+  markStory();
+  addEventListener("hashchange", markStory);
   for (const name of ["embed", "present"]) if (new URLSearchParams(location.search).has(name)) root.dataset[name] = "";
-  // A reader who left the lab open gets it again, unless the address leads to the text or the tour. The page has drawn the lesson's view.
+  // A reader who left the lab open gets it again, unless the address leads to the text or the story. The page has drawn the lesson's view.
   const isForText = /^#(?![as]=)./.test(location.hash) || "embed" in root.dataset || "present" in root.dataset;
   if (ours("faultline.lab") && /\/lessons\/[^/]+\/$/.test(location.pathname) && !isForText) Object.assign(root.dataset, { lab: "", linked: "" });
 

@@ -47,7 +47,7 @@
 
 /** @typedef {{ state: State, effects: Effect[] }} Transition */
 
-const OPENS_RUN = /^#(?:[asv]=|play=|watch=|tour$)/;
+const OPENS_RUN = /^#(?:[asv]=|play=|watch=|tour$|story(?:=|$))/;
 
 /** @type {(state: State, ...effects: Effect[]) => Transition} */
 const to = (state, ...effects) => ({ state, effects });

@@ -200,15 +200,13 @@ fn an_amount_is_told_by_a_comparison_and_a_run_beyond_the_bounds_says_so() {
 }
 
 #[test]
-fn a_tour_and_an_outages_story_go_on_after_a_question() {
-    for lesson in ["08", "outages"] {
-        let mut page = Page::of(lesson);
-        page.controller.env_mut().reduces_motion = true;
-        page.act(Action::Tour);
-        let steps = page.steps();
-        check(&mut page, role_of(0), &["from here on"]);
-        assert_eq!((page.session().tour().map(|tour| tour.index), page.steps()), (Some(0), steps));
-    }
+fn an_outages_story_goes_on_after_a_question() {
+    let mut page = Page::of("outages");
+    page.controller.env_mut().reduces_motion = true;
+    page.act(Action::Tour);
+    let steps = page.steps();
+    check(&mut page, role_of(0), &["from here on"]);
+    assert_eq!((page.session().tour().map(|tour| tour.index), page.steps()), (Some(0), steps));
 }
 
 #[test]

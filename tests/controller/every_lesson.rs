@@ -112,6 +112,10 @@ pub fn pauses_at_goal(page: &Page, experiment: &Experiment) -> Result<(), String
 fn a_tour_pauses_at_each_station_within_seconds() {
     in_each_lesson(|slug| {
         let mut page = Page::of(slug);
+        // `legible/stories.rs` has the steps of a story with people, which are in no one order.
+        if !views(slug).story.people.is_empty() {
+            return Vec::new();
+        }
         let (lesson, beats) = (page.lesson().clone(), page.beats().to_vec());
         let visit = |(index, station): (usize, &faultline::lessons::Station)| {
             if page.story_bet().is_some() {

@@ -155,18 +155,6 @@ fn a_received_run_gives_way_once_it_has_been_watched() {
 }
 
 #[test]
-fn a_tour_gives_way_at_its_last_station() {
-    let mut page = Page::of(LESSON);
-    page.act(Action::Tour);
-    for _ in 1..page.lesson().tour.len() {
-        page.act(Action::Walk(Walking::Next));
-    }
-    page.act(Action::Pause);
-    page.tell(section(RUN));
-    assert_eq!(page.followed_run(), Some(RUN));
-}
-
-#[test]
 fn every_card_brings_up_its_scene_and_neither_earns_nor_answers_anything() {
     // An outage's page has one story, which holds its picture.
     for slug in slugs().into_iter().filter(|slug| !slug.starts_with("outages/")) {
@@ -231,20 +219,20 @@ fn a_section_that_shows_the_scene_of_an_open_bet_neither_answers_nor_earns_it() 
 }
 
 #[test]
-fn a_tour_says_when_it_changes_runs_in_either_direction() {
+fn a_tour_says_when_it_changes_runs() {
     let mut changes = 0;
-    for lesson in ["01", "08", "12"] {
+    for lesson in ["23", "24", "25", "26"] {
         let mut page = Page::of(lesson);
+        page.controller.env_mut().reduces_motion = true;
         page.act(Action::Tour);
-        assert_eq!(page.session().tour().unwrap().stop().unwrap().lead, "");
+        assert!(!page.story_step().unwrap().starts_again);
 
-        for walking in [Walking::Next, Walking::Back] {
-            for _ in 1..page.lesson().tour.len() {
-                let before = page.session().run.source.name.clone();
-                page.act(Action::Walk(walking));
-                let says_so = page.session().tour().unwrap().stop().unwrap().lead == "Another run.";
-                assert_eq!(says_so, page.session().run.source.name != before, "{lesson}");
-                changes += usize::from(says_so);
+        while page.can_go_on() {
+            let before = page.session().run.source.name.clone();
+            page.act(Action::Walk(Walking::Next));
+            if page.session().run.source.name != before {
+                assert!(page.story_step().unwrap().starts_again, "{lesson}");
+                changes += 1;
             }
         }
     }

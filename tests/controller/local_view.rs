@@ -137,19 +137,16 @@ fn steps_stop_only_at_the_nodes_own_events_and_a_tool_shows_everything_again() {
 }
 
 #[test]
-fn the_lessons_about_what_a_node_cannot_know_have_one_station_through_its_eyes() {
-    for lesson in ["01", "03", "06", "09", "12", "13"] {
-        let mut page = Page::of(lesson);
-        let mut count = 0;
-        page.act(Action::Tour);
-        for _ in 0..page.lesson().tour.len() {
-            page.watch(PATIENCE_MS, |_| false);
-            assert_eq!(page.session().local_view().is_some(), page.speaks_for_node());
-            count += usize::from(page.session().local_view().is_some());
-            page.act(Action::Walk(Walking::Next));
-        }
-        assert_eq!(count, 1, "lesson {lesson}");
-    }
+fn a_tours_station_can_show_the_run_through_a_nodes_eyes() {
+    let mut views = crate::page::views("25").clone();
+    views.stations[0].eyes = Some(1);
+    let mut page = Page::with((**Page::of("25").lesson()).clone(), views);
+    page.act(Action::Tour);
+    page.watch(PATIENCE_MS, |_| false);
+    assert!(page.session().local_view().is_some() && page.speaks_for_node());
+
+    page.act(Action::Walk(Walking::Next));
+    assert!(page.session().local_view().is_none());
 }
 
 #[test]

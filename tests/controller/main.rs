@@ -76,6 +76,7 @@ mod setting_up;
 mod sliding;
 mod solutions;
 mod stage;
+mod stories;
 mod subjects;
 mod systems;
 mod unusual_moves;

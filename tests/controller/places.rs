@@ -108,8 +108,7 @@ fn the_tour_leaves_the_readers_run_at_its_place() {
     let mut page = with_a_crash();
     let own = work(&page);
     page.act(Action::Tour);
-    page.act(Action::Walk(Walking::Leave));
-    page.act(Action::BackToOwnRun);
+    page.act(Action::Walk(Walking::Close));
     assert_eq!(work(&page), own);
 }
 

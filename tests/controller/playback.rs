@@ -112,7 +112,7 @@ fn the_thumb_starts_at_the_left_and_never_moves_back_during_play() {
 
 #[test]
 fn the_thumb_moves_on_from_station_to_station() {
-    let mut page = Page::of("06");
+    let mut page = Page::of("outages/github");
     page.controller.env_mut().reduces_motion = true;
     page.act(Action::Tour);
     let first = thumb(&page);

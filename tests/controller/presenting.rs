@@ -149,7 +149,8 @@ fn the_clicker_takes_a_wrong_move_back_and_reaches_the_goal() {
 #[test]
 fn after_taking_over_at_the_last_station_the_clicker_opens_the_first_experiment() {
     let mut page = presented("13");
-    for _ in 0..page.lesson().tour.len() {
+    click(&mut page, Action::ClickForward, PATIENCE_MS);
+    while page.can_go_on() {
         click(&mut page, Action::ClickForward, PATIENCE_MS);
     }
     assert!(page.session().tour().is_some());

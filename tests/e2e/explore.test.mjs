@@ -32,9 +32,9 @@ lessonTest('what a search finds is told as a story in the lesson’s view, is a 
   });
   assert.equal(await promise(page), 'broken');
   await openTool(page, 'Steps');
-  const lines = page.locator('.story button');
+  const lines = page.locator('.found-steps button');
   const all = await lines.allTextContents();
-  assert.equal(await page.locator('.story-at').count(), 0, 'the search chose an order, and no times');
+  assert.equal(await page.locator('.found-at').count(), 0, 'the search chose an order, and no times');
   const isAt = async (told) => {
     assert.equal(await story(page).locator('.tour-at').textContent(), `${told} of ${all.length}`);
     assert.ok((await story(page).locator('.tour-say').textContent()).startsWith(all[told - 1]));

@@ -91,7 +91,7 @@ readerTest.slow('a task is done by names and roles alone, and what happens is re
 readerTest.slow('the list of steps follows a long run', { viewport: LAPTOP, reducedMotion: 'reduce' }, async (page) => {
   await openTask(page, 'paxos');
   await check(page);
-  const last = page.locator('.story button').last();
+  const last = page.locator('.found-steps button').last();
   const isInPanel = () => last.evaluate((one) => one.getBoundingClientRect().bottom <= one.closest('.panel').getBoundingClientRect().bottom + 1);
   assert.equal(await isInPanel(), false);
   await last.dispatchEvent('click');
@@ -218,7 +218,7 @@ readerTest.slow('a task with a clock fails its starter, and passes another algor
   assert.equal(await check(page), 'failed');
   assert.match(await verdict(page).innerText(), /got 5 requests through/);
   const endMs = (await verdict(page).innerText()).match(/up to (\d+) ms/)[1];
-  await eventuallyIs('the last step’s time', () => page.locator('.story-at').last().textContent(), `${(endMs / 1000).toFixed(3)} s`);
+  await eventuallyIs('the last step’s time', () => page.locator('.found-at').last().textContent(), `${(endMs / 1000).toFixed(3)} s`);
 
   await write(page, await shipped('token-bucket/other.py'));
   assert.equal(await check(page), 'passed');

@@ -136,7 +136,9 @@ fn sections(lesson: &Real) -> Vec<String> {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("lessons").join(&lesson.slug);
     let file = |name: &str| std::fs::read_to_string(folder.join(name)).unwrap_or_default();
     let beside = |name: &str| format!("{NEXT_FILE}{name}\n{}", file(name));
-    let of_all = ["captions.toml", "tour.toml", "figures.toml", "moved.toml"].map(beside).concat();
+    let of_all = ["captions.toml", "story.toml", "tour.toml", "figures.toml", "moved.toml"]
+        .map(beside)
+        .concat();
 
     let text = file("lesson.md") + &file("puzzle.md");
     let (front, text) = text.split_once("\n+++\n").unwrap();

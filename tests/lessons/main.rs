@@ -317,7 +317,7 @@ fn every_rule_that_the_code_names_has_a_text_and_every_text_its_code() {
 #[test]
 fn every_station_of_a_tour_is_reached_on_the_way_that_the_page_plays() {
     for lesson in lessons() {
-        for Found { station, goal } in &lesson.tour {
+        for Found { station, goal } in lesson.tour.iter().filter(|it| it.station.link.is_empty()) {
             let data = lesson.data.scenarios.iter().find(|data| data.id == station.scenario);
             let scenario = link::decode(&data.unwrap().link, TOPICS).unwrap();
             let mut timeline = scenario.timeline().unwrap();

@@ -33,6 +33,7 @@ pub mod route;
 pub mod rules;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod source;
+pub mod story;
 pub mod typeset;
 pub mod views;
 pub mod work;
@@ -66,7 +67,7 @@ pub struct LessonData {
     /// What is measured in its text, each with its algorithm, as the texts of
     /// [`Measure`](scenario::measure::Measure).
     pub measures: Vec<String>,
-    /// Its two-minute tour; a page without a lesson has none.
+    /// The stations of its story, or of an outage; a page without a lesson has none.
     pub tour: Vec<Station>,
 }
 
@@ -82,6 +83,8 @@ impl LessonData {
 pub struct Station {
     /// The run, by its name.
     pub scenario: String,
+    /// The text of a link to that run with the story's moves and settings; empty if it is as written.
+    pub link: String,
     /// Where the way to it begins, in virtual microseconds: the reader sees how it comes about.
     pub from_us: u64,
     /// Where it holds, in virtual microseconds.

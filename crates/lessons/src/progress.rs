@@ -8,9 +8,11 @@
 mod answer_key;
 mod merge;
 mod news;
+mod story;
 
 pub use answer_key::AnswerKey;
 pub use news::{is_design, news};
+pub use story::{StoryProgress, next_story};
 
 use super::LessonData;
 use super::draft::Draft;
@@ -72,6 +74,9 @@ pub struct Progress {
     /// When exercises are due. Only the progress under [`practice::SLUG`](crate::practice::SLUG) has any.
     #[serde(default, skip_serializing_if = "Schedule::is_empty")]
     pub practice: Schedule,
+    /// How far the reader has got in the lesson's story.
+    #[serde(default, skip_serializing_if = "StoryProgress::is_empty")]
+    pub story: StoryProgress,
     /// Whether the first goal was reached after the experiments of `JOINED_CORES` had joined.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     has_grown_core: bool,
@@ -86,6 +91,7 @@ impl Default for Progress {
             answers: SortedMap::new(),
             puzzles: SortedMap::new(),
             practice: Schedule::default(),
+            story: StoryProgress::default(),
             has_grown_core: false,
         }
     }

@@ -8,6 +8,7 @@ use crate::frame::Frame;
 use crate::outage::Beat;
 use crate::preset::{Preset, Shelf};
 use crate::progress::Outline;
+use crate::story::Story;
 use engine::sim::DisplayNames;
 use serde::{Deserialize, Serialize};
 use topics::Topic;
@@ -157,6 +158,8 @@ pub struct Views {
     pub stations: Vec<View>,
     /// For an outage, what it adds to each station, in the same order.
     pub beats: Vec<Beat>,
+    /// For a lesson, what its story adds to them.
+    pub story: Story,
     /// What belongs to the lesson's core, if it has one.
     #[serde(default)]
     pub core: Option<Outline>,

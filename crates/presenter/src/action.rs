@@ -159,7 +159,7 @@ pub enum Action {
     CloseNote,
     /// Leave the challenge: the run stays, and nothing is locked any more.
     LeaveChallenge,
-    /// Begin the lesson's tour, or go on where the reader took over.
+    /// Begin the page's story, or go on where the reader has left it.
     Tour,
     /// Move through the walkthrough.
     Walk(Walking),
@@ -226,10 +226,14 @@ pub enum Question {
 pub enum Walking {
     /// To the next stop.
     Next,
+    /// In a story, along the way at this written position.
+    Take(usize),
     /// To the one before.
     Back,
     /// End it, and hand the run to the reader.
     Leave,
+    /// End a story, and go back to the text and its run.
+    Close,
 }
 
 /// One of two runs that are compared.
@@ -546,6 +550,8 @@ pub const SPEED_AUTO: u8 = SPEEDS.len() as u8;
 pub struct ViewState {
     /// Whether the run is playing.
     pub playing: bool,
+    /// Whether it plays only because its system has work, after it has made its point.
+    pub is_going_on: bool,
     /// Whether the reader has stopped time, so that actions share one instant.
     pub is_paused: bool,
     /// Index into [`SPEEDS`], or [`SPEED_AUTO`].

@@ -4,10 +4,13 @@ use crate::action::Selected;
 use crate::controller::authors::{Author, is_extra_request};
 use crate::stage::solution::Solution;
 use crate::stage::subjects::Subjects;
+use crate::stage::trimming::Trimming;
+use engine::sim::scene::Staging;
 use engine::sim::timeline::Entry;
 use engine::sim::{CommandCall, Event, Intervention, MessageId, NodeId, Scope, Timeline};
 use judge::History;
 use lessons::puzzle::Rules;
+use lessons::story::Part;
 use scenario::challenge::{Challenge, Extras};
 use scenario::compare::Difference;
 use scenario::link::{self, Origin};
@@ -55,6 +58,8 @@ pub struct Run {
     pub explains: bool,
     /// Whether the page can show it as one node sees it. A demonstration cannot.
     pub has_local_view: bool,
+    /// What a story shows of it.
+    pub trimming: Option<Rc<Trimming>>,
     revision: (u64, u64),
 }
 
@@ -65,6 +70,7 @@ impl PartialEq for Run {
             && self.subjects == other.subjects
             && self.hides_network == other.hides_network
             && self.hides_headline == other.hides_headline
+            && self.trimming.as_ref().map(Rc::as_ptr) == other.trimming.as_ref().map(Rc::as_ptr)
             && self.solution.is_some() == other.solution.is_some()
             && self.featured.as_ref().map(Rc::as_ptr) == other.featured.as_ref().map(Rc::as_ptr)
     }
@@ -101,7 +107,29 @@ impl Run {
             subjects: Rc::default(),
             explains: false,
             has_local_view: false,
+            trimming: None,
             revision: (edits, now_us),
+        }
+    }
+
+    /// Whether its picture has this part, as it does outside a story.
+    pub fn draws(&self, part: Part) -> bool {
+        self.trimming.as_ref().is_none_or(|trimming| trimming.has(part))
+    }
+
+    /// Whether its picture shows only what one node knows.
+    pub fn has_eyes(&self) -> bool {
+        self.trimming.as_ref().is_some_and(|trimming| trimming.eyes.is_some())
+    }
+
+    /// The room that its drawings need.
+    pub fn staging(&self) -> Staging {
+        let timeline = self.timeline();
+        let world = timeline.clock().world();
+        let own = world.algorithm().staging(world.nodes(), world.params());
+        match &self.trimming {
+            Some(trimming) => trimming.staging(own, world.nodes()),
+            None => own,
         }
     }
 

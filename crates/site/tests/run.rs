@@ -127,7 +127,7 @@ fn search_names_an_unknown_experiment() {
 fn help_lists_every_command_and_explains_each() {
     let (is_success, all) = pages(&["--help"]);
     assert!(is_success && all.contains("FAULTLINE_SITE"), "{all}");
-    for command in "run measure tour search stress words picture addresses worker".split(' ') {
+    for command in "run measure story search stress words picture addresses worker".split(' ') {
         assert!(all.contains(&format!("\n  {command} ")), "{command}: {all}");
         let (is_success, text) = pages(&[command, "--help"]);
         assert!(is_success && text.contains(&format!(" {command} ")), "{text}");

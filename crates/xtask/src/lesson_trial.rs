@@ -35,7 +35,7 @@ const OF_FREE_PLAY: [&str; 4] = [
     "free_play::world::play_sets_a_message_moving",
 ];
 
-/// The part of `tests/controller` that plays a lesson's solutions, tour, tries, and free play. It
+/// The part of `tests/controller` that plays a lesson's solutions, tries, and free play. It
 /// needs no page.
 const PLAYING_TESTS: &str = r#"//! Plays the lesson.
 #![allow(unused)]

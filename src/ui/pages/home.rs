@@ -2,8 +2,8 @@
 //! and clearing progress. The page also works without them.
 
 use crate::lessons::demo::DemoPage;
-use crate::lessons::path;
-use crate::lessons::progress::{Outline, Progress, next};
+use crate::lessons::progress::{Outline, Progress, next, next_story};
+use crate::lessons::{path, story};
 use crate::sim::sorted::SortedMap;
 use crate::ui::browser::backup::{self, take_over};
 use crate::ui::browser::{chooser, files, memory, page};
@@ -128,6 +128,7 @@ impl Home {
             let count = pips.iter().filter(|reached| **reached).count();
             let is_done = outline.is_done(&progress);
             show_lesson(outline, &pips, count, is_done);
+            show_story(outline, progress.story.done);
             if !is_on_path(outline) {
                 continue;
             }
@@ -180,8 +181,13 @@ impl Home {
         links.iter().for_each(|link| set_hidden(link, Some(link) != open));
         if let Some(line) = find(".hero-far") {
             let (lessons, puzzles) = (self.lesson_count(), links.len());
-            let words =
-                format!("{done} of {lessons} lessons done, {solved} of {puzzles} puzzles solved.");
+            let is_told = |outline: &&Outline| {
+                is_on_path(outline) && all.get(&outline.slug).is_some_and(|one| one.story.done)
+            };
+            let stories = self.outlines.iter().filter(is_told).count();
+            let words = format!(
+                "{stories} of {lessons} stories played, {done} of {lessons} lessons done, {solved} of {puzzles} puzzles solved."
+            );
             line.set_text_content(Some(&words));
         }
         if let Some(line) = find(".hero-return") {
@@ -207,19 +213,26 @@ impl Home {
         let outlines = if is_on_route { &route } else { &self.outlines };
         let has_begun = is_on_route || !is_empty || last.is_some();
 
+        let stories = Vec::from_iter(outlines.iter().filter(|one| is_on_path(one)).cloned());
+        let story = next_story(&stories, last.as_deref(), &of).map(|index| &stories[index]);
         let way = next(outlines, last.as_deref(), &of).filter(|_| has_begun);
         let way = way.and_then(|(lesson, experiment)| {
             let outline = outlines.get(lesson)?;
             Some((outline, outline.experiments.get(experiment)?))
         });
+        let way = story.and_then(|story| Some((story, story.experiments.first()?))).or(way);
         for element in page::all("[data-way]") {
             let is_for_way_on = element.get_attribute("data-way").as_deref() == Some("on");
             set_hidden(&element, is_for_way_on != way.is_some());
         }
         let Some((outline, (id, title))) = way else { return };
-        // An experiment builds on the text above it, so a lesson that is new opens at its top.
+        // An experiment builds on the text above it, so a lesson that is new opens with its story, or
+        // after that at its top.
+        let progress = of(&outline.slug);
         let (anchor, title) = match path::stop_in(&outline.slug) {
-            Some(stop) if !of(&outline.slug).has_begun_lesson() => (String::new(), stop.question),
+            Some(stop) if story.is_some() || !progress.has_begun_lesson() => {
+                (if progress.story.done { "" } else { story::ADDRESS }.to_owned(), stop.question)
+            }
             _ => (format!("#experiment-{id}"), title.as_str()),
         };
         if let Some(link) = find("a[data-way=on]") {
@@ -251,6 +264,14 @@ fn show_done((done, lessons): (usize, usize), all: &SortedMap<String, Progress>)
         deep.clone().filter(is_reached).count(),
         deep.count()
     )));
+}
+
+/// Marks the link to a lesson's story once that is done.
+fn show_story(outline: &Outline, is_done: bool) {
+    if let Some(link) = find(&format!("li[data-lesson=\"{}\"] .topic-story", outline.slug)) {
+        // The attribute name is a valid one, so this cannot fail.
+        let _ = link.toggle_attribute_with_force("data-played", is_done);
+    }
 }
 
 /// What was reached in a lesson, on the path and on the map.

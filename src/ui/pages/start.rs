@@ -14,6 +14,7 @@ use crate::ui::pictures::stage::drawing::large::LargeDrawings;
 use crate::ui::pictures::stage::popover::{self, MENUS, Menus};
 use crate::ui::playground::panels::exports::{self, EXPORTS, Exports};
 use crate::ui::playground::panels::tools::{self, TOOLS, Tools};
+use crate::ui::playground::story::{self, STORY};
 use crate::ui::playground::transport::chips::MOVES;
 use crate::ui::playground::transport::slide;
 use crate::ui::playground::{self, PlaygroundProps};
@@ -52,6 +53,7 @@ pub fn install_drawers(topic: &Topic) {
     EXPORTS.set(OnDemand::Loaded(&exports::TABLE));
     MOVES.set(OnDemand::Loaded(&slide::TABLE));
     MENUS.set(OnDemand::Loaded(&popover::TABLE));
+    STORY.set(OnDemand::Loaded(&story::TABLE));
     DIAGRAM.set(OnDemand::Loaded(&PAINTER));
     crowd::Renderer::of(topic).install();
     LargeDrawings::of(topic).install();
@@ -79,6 +81,8 @@ pub struct Parts {
     pub moves: Loader<&'static slide::Table>,
     /// The menus of the stage.
     pub menus: Loader<&'static Menus>,
+    /// A lesson's story.
+    pub story: Loader<&'static story::Table>,
     /// The worker's entry point.
     pub worker: Loader<Entrance>,
     /// Opens, checks, and saves history files.
@@ -109,6 +113,7 @@ pub fn start(parts: &'static Parts) {
     EXPORTS.set(OnDemand::Remote(parts.exports));
     MOVES.set(OnDemand::Remote(parts.moves));
     MENUS.set(OnDemand::Remote(parts.menus));
+    STORY.set(OnDemand::Remote(parts.story));
     DIAGRAM.set(OnDemand::Remote(parts.diagram));
     DRAWERS.set(OnDemand::Remote(parts.drawers));
     history::JUDGE.set(OnDemand::Remote(parts.judge));
@@ -219,6 +224,9 @@ async fn mount(parts: &Parts, number: u8, root: Option<web_sys::Element>) -> Res
     }
     if waits_for("diagram") {
         on_demand::load(&DIAGRAM).await.ok_or(NOT_LOADED)?;
+    }
+    if !page::all(":root[data-story]").is_empty() {
+        on_demand::load(&STORY).await.ok_or(NOT_LOADED)?;
     }
     page::next_task().await;
     let (lesson, views) = page::data::<(LessonData, Views)>()?.ok_or(page::OTHER_VERSION)?;

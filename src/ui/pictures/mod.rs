@@ -8,5 +8,5 @@ pub mod history;
 pub mod local_view;
 pub mod meters;
 pub mod stage;
-mod stroke;
+pub(super) mod stroke;
 pub mod verbs;

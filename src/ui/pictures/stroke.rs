@@ -42,6 +42,16 @@ impl Stroke {
         self.0.iter().zip(self.0.iter().skip(1)).map(|(from, to)| from.distance(*to)).sum()
     }
 
+    /// Whether it crosses the straight line between two points.
+    pub fn crosses(&self, (a, b): (Point, Point)) -> bool {
+        let is_left = |from: Point, to: Point, at: Point| {
+            (to.x - from.x) * (at.y - from.y) < (to.y - from.y) * (at.x - from.x)
+        };
+        self.0.iter().zip(self.0.iter().skip(1)).any(|(&c, &d)| {
+            is_left(a, b, c) != is_left(a, b, d) && is_left(c, d, a) != is_left(c, d, b)
+        })
+    }
+
     /// The line so far.
     pub fn view(&self) -> Html {
         path("cut-draft", polyline(self.0.iter().copied()))
@@ -61,14 +71,19 @@ impl Stroke {
 /// What the element covers that names a node in this attribute.
 pub fn body(picture: &Element, attribute: &str, node: NodeId) -> Option<Area> {
     let selector = format!("[{attribute}='{}']", thing::name(Selected::Node(node)));
-    let drawn = picture.query_selector(&selector).ok()??.get_bounding_client_rect();
+    Some(area(picture, &picture.query_selector(&selector).ok()??))
+}
+
+/// What an element covers, from a picture's corner.
+pub fn area(picture: &Element, element: &Element) -> Area {
+    let drawn = element.get_bounding_client_rect();
     let corner = picture.get_bounding_client_rect();
     let scaled = |length: f64| (length / page::scale()) as f32;
 
-    Some(Area {
+    Area {
         left: scaled(drawn.left() - corner.left()),
         top: scaled(drawn.top() - corner.top()),
         right: scaled(drawn.right() - corner.left()),
         bottom: scaled(drawn.bottom() - corner.top()),
-    })
+    }
 }

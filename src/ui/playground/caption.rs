@@ -45,7 +45,7 @@ pub fn strip(props: &CaptionStripProps) -> Html {
             }
             <span class="caption-words" data-says={props.speaks.then_some("")}>
                 // Keyed by its text, so that a new caption fades in.
-                <span key={text.to_string()} data-fresh="">{ with_mentions(&text, props.roster) }</span>
+                <span key={text.to_string()} data-fresh="">{ mentions(&text, props.roster, &mut Vec::new()) }</span>
             </span>
             if props.extra_requests > 0 {
                 <small class="caption-extra" title="The clients have asked again. Settings can turn that off.">
@@ -60,11 +60,12 @@ pub fn strip(props: &CaptionStripProps) -> Html {
     }
 }
 
-fn with_mentions(text: &str, roster: Roster) -> Html {
+/// A text in which the first name of each node that isn't `seen` yet looks like that node.
+pub(super) fn mentions(text: &str, roster: Roster, seen: &mut Vec<NodeId>) -> Html {
     let piece = |(words, node): (&str, Option<NodeId>)| match node {
         Some(node) => html! { <span class="mention" data-node={node.to_string()}>{ words }</span> },
         None => Html::from(words),
     };
-    let pieces = roster.split(text, &mut Vec::new()).into_iter();
+    let pieces = roster.split(text, seen).into_iter();
     pieces.filter(|(words, _)| !words.is_empty()).map(piece).collect()
 }

@@ -5,12 +5,14 @@ use super::caption::{self, CaptionStripProps};
 use super::panels::{PanelsProps, settings};
 use super::promise::is_alarming;
 use super::start::HiddenBody;
+use super::story::STORY;
 use super::transport;
 use super::wires::Wires;
 use super::{Host, calm, local_view, offer, picture, split_view, tabs, task, title, walkthrough};
 use crate::lessons::mention::Roster;
 use crate::ui::widgets::flag::flag;
 use crate::ui::widgets::markup::emits;
+use crate::ui::widgets::on_demand::waiting;
 use crate::ui::widgets::part::keyed;
 use crate::ui::widgets::svg::icon;
 use presenter::action::{Action, PhoneSheet, Side, StageMode, Tab, ViewState};
@@ -27,6 +29,10 @@ pub fn view(
     hidden_body: Option<&HiddenBody>,
     host: Option<&Host>,
 ) -> Html {
+    if let Some(shown) = state.story_step() {
+        let story = STORY.get().loaded();
+        return story.map_or_else(waiting, |story| (story.view)(state, &shown, wires));
+    }
     html! {
         <>
             <h2 class="sr-only">{ "Playground" }</h2>

@@ -30,6 +30,7 @@ pub mod split_view;
 pub mod start;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod still;
+pub mod story;
 mod tabs;
 pub mod task;
 mod title;
@@ -51,7 +52,7 @@ use crate::ui::widgets::on_demand;
 use gloo::events::EventListener;
 use gloo::render::{AnimationFrame, request_animation_frame};
 use panels::tools::TOOLS;
-use presenter::action::{Action, Editing, PhoneSheet};
+use presenter::action::{Action, Editing, PhoneSheet, Walking};
 use presenter::controller::{Controller, Effect, ExternalRun, Input, NOT_LOADED, Worker, editor};
 use presenter::run::Run;
 use start::{HiddenBody, Prepared};
@@ -153,6 +154,17 @@ async fn once_moves_are_loaded(selection: Action) -> Input {
         Some(_) => Input::Act(selection),
         None => Input::Act(Action::Notice(Some(editor::NOT_LOADED.to_owned()))),
     }
+}
+
+/// Draws the story once its code is there, or else leaves it.
+async fn once_story_is_loaded() -> Vec<Input> {
+    if on_demand::load(&story::STORY).await.is_some() {
+        return vec![Input::Loaded];
+    }
+    let notice = Action::Notice(Some(story::NOT_LOADED.to_owned()));
+    [Action::Walk(Walking::Close), notice, Action::PhoneSheet(PhoneSheet::Expanded)]
+        .map(Input::Act)
+        .into()
 }
 
 fn watch_sight(sight: &mut Option<(Element, SightWatch)>, ctx: &Context<Playground>) {
@@ -305,6 +317,9 @@ impl Component for Playground {
     fn rendered(&mut self, ctx: &Context<Self>, first: bool) {
         let Ok(controller) = &self.controller else { return };
         mark_root(controller, first);
+        if controller.is_in_story() && story::STORY.get().loaded().is_none() {
+            return ctx.link().send_future_batch(once_story_is_loaded());
+        }
         chips::place();
         chips::pin(controller, &self.wires.act);
         card::show_states(controller);
@@ -424,6 +439,7 @@ fn mark_root(controller: &Controller, is_first: bool) {
     if let Some(html) = page::document().and_then(|document| document.document_element()) {
         page::mark(&html, "data-dock", phone_sheet);
         page::mark(&html, "data-started", "");
+        let _ = html.toggle_attribute_with_force("data-story", controller.is_in_story());
     }
 
     // The attribute names are valid, so none of this can fail.

@@ -3,8 +3,8 @@
 
 use super::presenting;
 use super::walkthrough::{Strip, button, frame, leave, next};
-use crate::lessons::order;
 use crate::lessons::outage::{BET, Beat};
+use crate::lessons::{order, story};
 use crate::ui::browser::page;
 use crate::ui::widgets::markup::emits;
 use presenter::action::{Action, PhoneSheet, Walking};
@@ -27,7 +27,7 @@ pub fn bet(state: &Controller, act: &Callback<Action>) -> Option<Html> {
     Some(frame(NAME, "Your bet".to_owned(), html! { question }, buttons))
 }
 
-/// The strip at a beat; `None` in a lesson's tour.
+/// The strip at a beat.
 pub(super) fn strip(state: &Controller, act: &Callback<Action>) -> Option<Strip> {
     let beat = state.beat()?;
     Some(Strip {
@@ -65,8 +65,7 @@ fn sentence(state: &Controller, beat: &Beat, say: &str) -> Html {
         return html! { words };
     }
     let lead = match beat.settles.zip(state.progress().bets.get(BET)) {
-        Some((right, placed)) if right == *placed => "You called it.",
-        Some(_) => "You lost your bet.",
+        Some((right, placed)) => story::verdict(true, right == *placed),
         None => &beat.verdict,
     };
     html! { <><b>{ lead }</b>{ " " }{ say }</> }

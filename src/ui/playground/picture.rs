@@ -7,9 +7,9 @@ use crate::scenario::deed::Deed;
 use crate::sim::scene::Board;
 use crate::sim::{Choice, Intervention, Layout};
 use crate::ui::pictures::diagram::{DIAGRAM, DiagramProps, Painter};
-use crate::ui::pictures::meters;
 use crate::ui::pictures::stage::{Stage, StageProps, crowd};
 use crate::ui::pictures::verbs::{self, Drawn};
+use crate::ui::pictures::{local_view, meters};
 use crate::ui::widgets::markup::{emits, note};
 use crate::ui::widgets::on_demand::Loaded;
 use presenter::action::{Action, PointerTool, Side, Tab, ViewState};
@@ -94,6 +94,22 @@ pub fn told_run(state: &Controller, is_alone: bool) -> Run {
     run.subjects = Subjects::of(state).into();
     run.hides_headline = state.hides_headline();
     run
+}
+
+/// The picture of a story, without anything around it. Its stage takes no input.
+pub fn alone(state: &Controller, panels: &PanelsProps) -> Html {
+    let session = state.session();
+    if let Some(seen) = session.local_view() {
+        return local_view::view(seen);
+    }
+    match session.panels.picture() {
+        None => {
+            let stage = stage(told_run(state, true), session.view_state, &Callback::noop());
+            html! { <div class="story-stage" inert=true>{ stage }</div> }
+        }
+        Some(Tab::Timeline) => own_diagram(state, &Callback::noop()),
+        Some(tab) => standing(state, tab, panels),
+    }
 }
 
 /// The picture `shown`, which is the stage if `None`. In a comparison, `other_stage` stands beside it.

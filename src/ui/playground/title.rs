@@ -42,7 +42,7 @@ pub fn view(state: &Controller, act: &Callback<Action>) -> Html {
                 </button>
             }
             if !state.lesson().tour.is_empty() && state.session().tour().is_none() {
-                <a class="btn btn-quiet pg-tour" href="#tour">{ icon("#i-play") }{ "Tour" }</a>
+                <a class="btn btn-quiet pg-tour" href="#story">{ icon("#i-play") }{ "Story" }</a>
             }
             <button class="btn btn-quiet" id="reset" type="button" onclick={reset}>{ icon("#i-reset") }{ "Reset" }</button>
             if state.offers(Tab::Settings) { { settings(state, act) } }

@@ -26,7 +26,7 @@ pub(super) struct Strip {
 pub fn view(state: &Controller, act: &Callback<Action>) -> Option<Html> {
     let strip = match &state.session().overlay {
         Overlay::Tour { asks: true, .. } => return outage::bet(state, act),
-        Overlay::Tour { walk, .. } => outage::strip(state, act).or_else(|| tour(state, walk, act)),
+        Overlay::Tour { .. } => outage::strip(state, act),
         Overlay::Why { walk, is_of_goal, .. } => why(state, walk, *is_of_goal, act),
         Overlay::Found { walk, .. } => found(state, walk, act),
         Overlay::None | Overlay::Challenge | Overlay::Experiment(_) | Overlay::Copy { .. } => None,
@@ -71,32 +71,6 @@ pub(super) fn next(is_on: bool, act: &Callback<Action>) -> Html {
 
 pub(super) fn leave(words: &'static str, act: &Callback<Action>) -> Html {
     button("tour-leave", "btn btn-quiet", words, Some(Walking::Leave), act)
-}
-
-fn tour(state: &Controller, walk: &Walkthrough, act: &Callback<Action>) -> Option<Strip> {
-    let first = state.lesson().experiments.first().filter(|_| walk.is_at_end());
-    let onward = first.map(|first| {
-        if let Some(button) = presenting::onward(state, 0, "First experiment", act) {
-            return button;
-        }
-        let href = format!("#experiment-{}", first.id);
-        // The experiment is in the text, so on a phone the playground collapses to reveal it.
-        let onclick = emits(act, Action::PhoneSheet(PhoneSheet::Collapsed));
-        html! { <a class="btn btn-main tour-on" id="tour-next" {href} {onclick}>{ "First experiment" }</a> }
-    });
-    let stop = walk.stop()?;
-    Some(Strip {
-        name: "Two-minute tour",
-        at: format!("{} of {}", walk.index + 1, walk.stops.len()),
-        say: html! {
-            <>
-                if !stop.lead.is_empty() { <b>{ stop.lead }</b>{ " " } }
-                { &stop.say }
-            </>
-        },
-        onward,
-        leave: leave("Take over", act),
-    })
 }
 
 fn why(

@@ -1,7 +1,7 @@
 //! Whether the stage can be read while a run plays, on a laptop and on a phone.
 //!
 //! The sweeps draw every solution, opening, outage, and puzzle, and take every algorithm and preset
-//! through a crash and a partition. Passages, questions, and tours are drawn on the two low screens.
+//! through a crash and a partition. Passages, questions, and stories are drawn on the two low screens.
 //! Each fault names a file in `target/tmp/legible` that shows its frame. They fail on:
 //!
 //! - a text that covers another, leaves its shape, is cut short, is smaller than 12 px, lies under a
@@ -19,6 +19,7 @@ mod ink;
 mod passages;
 mod sheet;
 mod space;
+mod stories;
 mod texts;
 mod traffic;
 
@@ -237,10 +238,7 @@ impl Faults {
 
 fn picture(run: &Run, size: (f32, f32)) -> Picture {
     let timeline = run.timeline();
-    let world = timeline.clock().world();
-    let layout = world.algorithm().layout(world.nodes(), world.params());
-    let staging = world.algorithm().staging(world.nodes(), world.params());
-    let arranged = Rc::new(Arrangement::new(size, &layout, staging, world));
+    let arranged = Rc::new(Arrangement::of(size, run));
     let key = Key {
         run: run.clone(),
         arranged,

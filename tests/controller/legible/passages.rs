@@ -1,6 +1,6 @@
 //! The stills that the text points at: in passages, questions, and tours.
 
-use super::{Faults, SCREENS, Screen, ink, screen};
+use super::{Faults, SCREENS, Screen, ink};
 use crate::every_lesson::{PATIENCE_MS, in_each_lesson};
 use crate::page::{Page, views};
 use faultline::sim::scene::{Drawing, Fill, Seat, Slots};
@@ -8,10 +8,6 @@ use presenter::action::{Action, Walking};
 use presenter::controller::Input;
 use presenter::stage::picture::{Picture, Spot};
 use presenter::stage::subjects::Subjects;
-
-/// The low screens, on which the buttons of a tour take a line from the laptop.
-const TOUR_SCREENS: [Screen; 2] =
-    [SCREENS[1], screen("low laptop", (721.0, 346.0), (389.0, 314.0))];
 
 /// A reader has time for all of a still, so it must name what it shows.
 pub fn faults(picture: &Picture, spots: &[Spot], inks: &[ink::Ink]) -> Vec<String> {
@@ -62,13 +58,16 @@ fn every_passage_and_every_station_of_a_tour_can_be_read_on_a_low_stage() {
             complaints.extend(of_still(&page, &SCREENS[..2]).named(&frame.id));
         }
 
-        // `every_opening_and_every_station_of_an_outage_can_be_read` has those of a story.
+        // Outages, and stories with people, have sweeps of their own.
         let mut page = Page::of(slug);
-        let stations = if page.beats().is_empty() { page.lesson().tour.len() } else { 0 };
+        let story = &views(slug).story;
+        let stations = if story.people.is_empty() { story.steps.len() } else { 0 };
         for station in 1..=stations {
             page.act(if station == 1 { Action::Tour } else { Action::Walk(Walking::Next) });
             page.watch(PATIENCE_MS, |_| false);
-            complaints.extend(of_still(&page, &TOUR_SCREENS).named(&format!("station {station}")));
+            complaints.extend(
+                of_still(&page, &super::stories::SCREENS).named(&format!("station {station}")),
+            );
         }
         complaints
     });

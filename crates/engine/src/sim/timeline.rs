@@ -230,7 +230,7 @@ impl Timeline {
     /// Why nothing is getting done at present, as a clause: the algorithm's reason, or else what was
     /// seen. `None` if the system is doing its job or has none. In a run by hand, only reasons count.
     pub fn why_waiting(&self) -> Option<String> {
-        self.pulse.why_waiting(&self.clock)
+        Some(self.clock.world().names().within(&self.pulse.why_waiting(&self.clock)?))
     }
     /// Entries of the journal that could not be done when their time came.
     pub fn skipped(&self) -> u32 {

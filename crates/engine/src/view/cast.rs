@@ -10,6 +10,7 @@
 //! assert_eq!(names.within("Node 2 asks node 0."), "Bank B asks the coordinator.");
 //! ```
 
+use super::words::leading;
 use super::{DisplayNames, capital};
 use crate::sim::NodeId;
 use std::ops::Range;
@@ -228,7 +229,7 @@ impl Names {
             return None;
         }
         let name = self.display.of(&self.usual(node))?;
-        Some(capital(name.strip_prefix("the ").unwrap_or(name)))
+        Some(name.strip_prefix("the ").map_or_else(|| leading(name), capital))
     }
     /// What a sentence calls a node that has no display name.
     fn usual(self, node: NodeId) -> String {
@@ -258,7 +259,35 @@ impl Names {
             named.push_str(rest);
             before = word.trim_start_matches(|c: char| !c.is_ascii_alphabetic());
         }
-        if self.display.is_empty() { named } else { self.display.within(&named) }
+        if self.display.is_empty() { named } else { self.display.within(&self.spelled_out(&named)) }
+    }
+    /// Turns "nodes 0 and 1" into "node 0 and node 1", if one of them has a display name.
+    fn spelled_out(self, text: &str) -> String {
+        let mut spelled = String::with_capacity(text.len());
+        let mut rest = text;
+        while let Some((word, after)) = rest.split_once(' ') {
+            let (nodes, after_list) = listed(after);
+            let is_plural = |node| {
+                let singular = word.strip_suffix('s').unwrap_or_default();
+                ["node", self.noun(node)].iter().any(|noun| noun.eq_ignore_ascii_case(singular))
+            };
+            let is_named = |(_, node): &(&str, NodeId)| {
+                is_plural(*node) && self.display_title(*node).is_some()
+            };
+            if nodes.len() < 2 || !nodes.iter().any(is_named) {
+                spelled.extend([word, " "]);
+                rest = after;
+                continue;
+            }
+
+            for (joint, node) in nodes {
+                let name = self.usual(node);
+                let is_capital = joint.is_empty() && word.starts_with(char::is_uppercase);
+                spelled.extend([joint, &if is_capital { capital(&name) } else { name }]);
+            }
+            rest = after_list;
+        }
+        spelled + rest
     }
     /// Puts the names into a text in place.
     pub fn put(self, text: &mut String) {
@@ -273,6 +302,24 @@ impl Names {
             Some(node) => *text = self.title(NodeId(node)),
             None => self.put(text),
         }
+    }
+}
+
+/// The numbers that a text begins with, as in "1, 2, and 3", each with what joins it to the one before;
+/// and the text after them.
+fn listed(text: &str) -> (Vec<(&'static str, NodeId)>, &str) {
+    let mut nodes = Vec::new();
+    let mut rest = text;
+    loop {
+        let joints: &[&str] = if nodes.is_empty() { &[""] } else { &[", and ", ", ", " and "] };
+        let next = joints.iter().find_map(|joint| {
+            let number = rest.strip_prefix(joint)?;
+            let digits = number.bytes().take_while(u8::is_ascii_digit).count();
+            Some((*joint, number[..digits].parse().ok()?, &number[digits..]))
+        });
+        let Some((joint, node, after)) = next else { return (nodes, rest) };
+        nodes.push((joint, NodeId(node)));
+        rest = after;
     }
 }
 

@@ -10,6 +10,7 @@
 //! ```
 
 use super::capital;
+use super::words::leading;
 use serde::{Deserialize, Serialize};
 
 /// Words as the page usually has them, and what it shows instead.
@@ -61,7 +62,7 @@ impl DisplayNames {
             let fitting = self.0.iter().filter(|(usual, _)| begins_with(rest, usual));
             if let Some((usual, name)) = fitting.max_by_key(|(usual, _)| usual.len()) {
                 named += &text[done..at];
-                named += &if rest.starts_with(usual) { name.clone() } else { capital(name) };
+                named += &if rest.starts_with(usual) { name.clone() } else { leading(name) };
                 done = at + usual.len();
             }
         }
@@ -104,6 +105,27 @@ mod tests {
         check("Key 1, key 1's, key 14", "The hat, the hat's, key 14");
         check("A node has A. A vote for A counts.", "A node has tea. A vote for tea counts.");
         check("A", "tea");
+    }
+
+    #[test]
+    fn a_name_keeps_its_spelling() {
+        let shown = names(&[("node 0", "us-east-1"), ("node 1", "web"), ("node 2", "zone B")]);
+        let names = Names::default().with_display(shown);
+
+        assert_eq!([0, 1, 2].map(|n| names.title(NodeId(n))), ["us-east-1", "web", "Zone B"]);
+        assert_eq!(names.within("Node 0 reads. Node 2 waits."), "us-east-1 reads. Zone B waits.");
+        assert_eq!(capital("us-east-1 reads"), "us-east-1 reads");
+    }
+
+    #[test]
+    fn a_list_of_nodes_gets_their_names() {
+        let names = Names::default().with_display(names(&[("node 0", "Tokyo")]));
+        let check = |text: &str, expect: &str| assert_eq!(names.within(text), expect);
+
+        check("Nodes 0 and 1 lead.", "Tokyo and node 1 lead.");
+        check("Nodes 1 and 0 lead.", "Node 1 and Tokyo lead.");
+        check("on nodes 2, 1, and 0 (3 of 5)", "on node 2, node 1, and Tokyo (3 of 5)");
+        check("nodes 1, 2 and nodes 0 ms apart", "nodes 1, 2 and nodes 0 ms apart");
     }
 
     #[test]

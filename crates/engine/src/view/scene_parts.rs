@@ -9,16 +9,20 @@ impl Scene {
         self.visit(&mut Visitor { piece: visit, words: &mut |_| {} });
     }
 
-    /// Substitutes display names in all of its texts.
-    pub(crate) fn put_names(&mut self, names: Names) {
+    /// Visits every text of its drawings, its tags, and its headline.
+    pub fn for_each_text(&mut self, visit: &dyn Fn(&mut String)) {
         let piece = &mut |piece: &mut Piece| {
             for words in [&mut piece.text, &mut piece.under, &mut piece.name] {
-                names.put(words);
+                visit(words);
             }
         };
         self.legend.iter_mut().for_each(&mut *piece);
-        self.visit(&mut Visitor { piece, words: &mut |words| names.put(words) });
+        self.visit(&mut Visitor { piece, words: &mut |words| visit(words) });
+    }
 
+    /// Substitutes display names in all of its texts.
+    pub(crate) fn put_names(&mut self, names: Names) {
+        self.for_each_text(&|words| names.put(words));
         if let Some(documents) = &mut self.documents {
             documents.put_names(names);
         }

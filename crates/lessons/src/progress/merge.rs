@@ -33,6 +33,7 @@ impl Progress {
         }
 
         let mut count = self.practice.absorb(&other.practice);
+        count += usize::from(self.story.absorb(&other.story));
         for (key, record) in other.puzzles.iter() {
             let own = self.puzzles.get_or_insert_with(key.clone(), Default::default);
             count += usize::from(own.absorb(record));

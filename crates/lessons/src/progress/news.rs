@@ -7,7 +7,8 @@ use engine::sim::sorted::SortedMap;
 use scenario::words::count;
 
 /// The kinds of thing, in the order of the sentence.
-const THINGS: [&str; 11] = [
+const THINGS: [&str; 12] = [
+    "story",
     "experiment",
     "bet",
     "answer",
@@ -66,6 +67,9 @@ impl News {
 
     fn compare(&mut self, slug: &str, old: &Progress, new: &Progress) {
         let within = |id: &str| format!("{slug}/{id}");
+        if old.story != new.story {
+            self.add("story", slug.to_owned());
+        }
         for id in changed(&old.reached, &new.reached) {
             if slug.starts_with(outage::FOLDER) {
                 self.add("outage", slug.to_owned());

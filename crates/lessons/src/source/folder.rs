@@ -6,9 +6,10 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
 /// The files that continue the front matter, each with the keys that it may have.
-const OF_FRONT_MATTER: [(&str, &[&str]); 4] = [
+const OF_FRONT_MATTER: [(&str, &[&str]); 5] = [
     ("captions.toml", &["caption"]),
     ("tour.toml", &["tour"]),
+    ("story.toml", &["person", "picture", "step"]),
     ("figures.toml", &["figure", "trial"]),
     ("moved.toml", &["moved"]),
 ];
@@ -85,7 +86,7 @@ impl Folder {
         Folder { front_matter, experiments }
     }
 
-    /// Adds the captions, the tour, the figures, and the moved addresses to the front matter.
+    /// Adds the captions, the tour or the story, the figures, and the moved addresses to the front matter.
     pub fn complete_front<'a>(
         &'a self,
         front: &mut Fields<'a>,

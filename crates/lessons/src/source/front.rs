@@ -5,6 +5,7 @@ use super::figure::Figure;
 use super::mistake::{Mistake, Mistakes, Source, unknown};
 use super::moved;
 use super::script::Script;
+use super::story::{self, Written};
 use super::tour::{self, Found};
 use super::trial::Trial;
 use crate::Caption;
@@ -37,6 +38,8 @@ pub struct Front {
     pub looks: Vec<Option<Vec<String>>>,
     /// The stations of its tour.
     pub tour: Vec<Found>,
+    /// Its story, if it has a `story.toml`.
+    pub story: Option<Written>,
     /// Numbers of the text that come from runs.
     pub figures: Vec<Figure>,
     /// What was tried under random faults.
@@ -92,7 +95,13 @@ pub fn read(
         }
     }
     let (captions, looks) = captions.into_iter().unzip();
-    let tour = tour::read(fields.tables("tour", "a station of the tour")?, scripts, mistakes);
+    let mut tour = tour::read(fields.tables("tour", "a station of the tour")?, scripts, mistakes);
+    let story = story::read(&mut fields, scripts, mistakes)?.map(|(stations, story)| {
+        if !std::mem::replace(&mut tour, stations).is_empty() {
+            mistakes.add(source.mistake(0, "a lesson has story.toml or tour.toml: remove one."));
+        }
+        story
+    });
     let mut figures: Vec<Figure> = Vec::new();
     for figure in fields.tables("figure", "a figure")? {
         let place = figure.mistake("");
@@ -123,6 +132,7 @@ pub fn read(
         captions,
         looks,
         tour,
+        story,
         figures,
         trials,
     })

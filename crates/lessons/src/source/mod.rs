@@ -38,6 +38,7 @@ pub mod script;
 mod search;
 mod section_run;
 pub mod shape;
+pub mod story;
 pub mod stress;
 pub mod tour;
 pub mod tradeoff;
@@ -70,6 +71,7 @@ pub use search::search_for;
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use topics;
+pub use units::duration_us;
 
 /// A lesson as the page writer needs it.
 pub struct Lesson {
@@ -360,6 +362,7 @@ fn draft(
         outage.finish(&renderer.contents, (&mut front.tour, &mut front.trials));
     }
     shape.looks = front.looks;
+    shape.story = front.story;
     shape.addresses = renderer.ids.clone();
     shape.moved = moved::checked(front.moved, &shape.addresses, &mut mistakes);
     renderer.finish(&mut mistakes);

@@ -103,6 +103,8 @@ pub struct Shape {
     pub(super) former_goals: BTreeMap<String, Vec<(Objective, Goal)>>,
     /// Its story and its fixes, if it is an outage.
     pub outage: Option<Written>,
+    /// Its story, if it has a `story.toml`.
+    pub story: Option<super::story::Written>,
     /// The `look` of each caption, in their order.
     pub(super) looks: Vec<Option<Vec<String>>>,
     /// The files beside its text, for the readers of views and tries.

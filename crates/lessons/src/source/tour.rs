@@ -19,7 +19,7 @@ const WORDS_MAX: usize = 25;
 /// How long after the beginning of its way a station may be, in virtual microseconds.
 const WAY_US_MAX: u64 = 600_000_000;
 /// How far a run is played between two looks at what has come true.
-const STEP_US: u64 = 50_000;
+pub(super) const STEP_US: u64 = 50_000;
 /// Events that the way to a station may take: a page replays it while the reader waits.
 const EVENTS_MAX: u32 = 100_000;
 
@@ -106,7 +106,10 @@ pub(super) fn station(
     let shows = fields.take("shows").map(|title| exhibit(&title, &timeline)).transpose()?;
     let say = said(&fields.need("say", "\"Node {node} takes over.\"")?, &goal, &timeline)?;
     fields.finish(mistakes);
-    Ok(Found { station: Station { scenario, from_us, at_us, say, node, shows }, goal })
+    Ok(Found {
+        station: Station { scenario, link: String::new(), from_us, at_us, say, node, shows },
+        goal,
+    })
 }
 
 /// The moment that an author means, by its time or by what comes true after `since_us`; and that.

@@ -11,6 +11,7 @@ use crate::coaching::Coaching;
 use crate::goal::unknown_condition;
 use crate::objective::Objective;
 use crate::route::Guide;
+use crate::story::Story;
 use crate::views::{Again, Cure, Panel, Promise, Stronger, TABS_MAX, TOOLS, View, Views};
 use crate::{Experiment, Station};
 use engine::sim::{Choice, Intervention, Room};
@@ -50,7 +51,9 @@ pub fn read_views(root: &Path, lesson: &Lesson, shape: &Shape) -> Result<Views, 
 
     let Some(outage) = &shape.outage else {
         let core = shape.core_minutes.map(|_| shape.outline(lesson));
-        return Ok(Views { coaching, core, ..views });
+        let written = shape.story.as_ref().map(|written| written.story.clone());
+        let story = written.unwrap_or_else(|| Story::watched(&lesson.data.tour));
+        return Ok(Views { coaching, core, story, ..views });
     };
     outage.check_verdicts(lesson, &views)?;
     let beats = outage.stations.iter().map(|(_, beat)| beat.clone()).collect();
@@ -231,11 +234,14 @@ fn suit_experiment(view: &mut View, experiment: &Experiment, lesson: &Lesson) {
     view.cures.clear();
 }
 
-/// One idea at a time: the exhibit that the station names, or the stage if it names a node.
+/// One idea at a time: the exhibit that the station names, or the stage if it names a node. A step of
+/// `story.toml` chooses its own picture.
 fn suit_station(view: &mut View, station: &Station) {
     view.below = None;
     view.cures.clear();
-    if station.shows.is_some() || station.node.is_some() {
+    if !station.link.is_empty() {
+        (view.picture, view.eyes) = (None, None);
+    } else if station.shows.is_some() || station.node.is_some() {
         view.picture = station.shows.map(Panel::Exhibit);
     }
 }

@@ -169,6 +169,8 @@ impl Controller {
             Action::TallTool(is_tall) => self.session.panels.is_tool_tall = is_tall,
             Action::Tools(is_open) => self.session.panels.is_listing = is_open,
             Action::LocalView(node) => self.switch_local_view(node),
+            Action::Escape if self.is_in_story() && self.is_presenting() => {}
+            Action::Escape if self.is_in_story() => self.close_story()?,
             Action::Escape if self.session.panels.tool().is_some() => self.close_tool(),
             Action::Escape => self.session.view_state.phone_sheet = PhoneSheet::Collapsed,
             Action::PhoneSheet(sheet) => self.session.view_state.phone_sheet = sheet,
@@ -213,7 +215,7 @@ impl Controller {
 
             Action::Why => self.explain(None)?,
             Action::Ask(question) => self.explain(Some(question))?,
-            Action::Tour => self.begin_tour_at(self.last_station)?,
+            Action::Tour => self.begin_tour()?,
             Action::Walk(walking) => self.walk(walking)?,
             Action::ClickForward => self.click_forward()?,
             Action::ClickBack => self.click_back()?,

@@ -17,6 +17,9 @@ pub struct Kept {
     pub open: Option<KeptRun>,
     /// Where it belongs; `None` if the address says all that there is to say.
     pub(super) place: Option<Place>,
+    /// The text of the trail, while a story has the window.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) story: Option<String>,
     /// Whether the reader has switched the clients' extra requests off.
     pub(super) are_clients_silent: bool,
 
@@ -32,6 +35,9 @@ pub struct Kept {
 impl Kept {
     /// What the page's address should have from `#` on; `None` if the reader has not changed the run.
     pub fn fragment(&self) -> Option<String> {
+        if let Some(trail) = self.story.as_ref().filter(|trail| !trail.is_empty()) {
+            return Some(format!("{}={trail}", lessons::story::ADDRESS));
+        }
         let changed = self.open.as_ref().filter(|run| run.needs_link)?;
         Some(format!("#s={}", changed.link))
     }

@@ -61,6 +61,7 @@ pub use flows::help::Help;
 pub use flows::moves::MovePlace;
 pub use flows::puzzle::PuzzleSetup;
 pub use flows::receiving::LinkSummary;
+pub use flows::storytelling::StoryStep;
 pub use flows::why::{EXPLAINER, Explainer, NOT_LOADED};
 pub use kept::{Kept, KeptRun};
 pub use lessons::bet;
@@ -74,6 +75,7 @@ use experiment::Attempt;
 use flows::bets::Bets;
 use flows::cards::Card;
 use lessons::progress::Progress;
+use lessons::story::Trail;
 use lessons::views::Views;
 use lessons::{Experiment, LessonData};
 use mode::PageKind;
@@ -105,6 +107,8 @@ pub struct Controller {
     is_visited: bool,
     /// The index of the station at which the tour is, or was left.
     last_station: usize,
+    /// The ways by which a story has come there.
+    trail: Trail,
     /// Whether the reader has taken over at the tour's last station.
     has_finished_tour: bool,
     has_extra_requests: bool,
@@ -149,6 +153,7 @@ impl Controller {
             progress: Progress::default(),
             bets: Bets::default(),
             last_station: 0,
+            trail: Trail::default(),
             has_finished_tour: false,
             has_extra_requests: true,
             has_selected_chip: false,
@@ -213,6 +218,7 @@ impl Controller {
 
         // What the reader has earned depends on the stop that the walkthrough is at.
         self.credit_beat();
+        self.credit_story();
         self.credit_search();
 
         // What the picture hides decides which control it marks, and a mark may change the picture.
@@ -223,6 +229,7 @@ impl Controller {
         self.direct();
         self.grow_scale();
         self.session.view_state.playing = self.session.player.is_playing();
+        self.session.view_state.is_going_on = self.session.is_going_on();
         self.session.view_state.is_paused = self.session.player.is_paused();
     }
 

@@ -7,6 +7,7 @@ use super::source::{OpenedBy, RunSource};
 use crate::narrator::Sentence;
 use crate::run::Run;
 use crate::scrubber::Scale;
+use crate::stage::trimming::Trimming;
 use engine::check::explorer::replay::PACE_US;
 use engine::sim::timeline::Entry;
 use engine::sim::{Error, Exhibit, Intervention, Position, Timeline};
@@ -59,6 +60,8 @@ pub struct OpenRun {
     pub hides_network: bool,
     /// The rules of the puzzle that it is.
     pub rules: Option<Rc<Rules>>,
+    /// What a story shows of it.
+    pub trimming: Option<Rc<Trimming>>,
     /// The replay up to the moment at which the run opens, while it is under way.
     pub replay: Option<Replay>,
     /// That moment, once the replay has got there.
@@ -110,6 +113,7 @@ impl OpenRun {
             first: Rc::default(),
             hides_network: false,
             rules: None,
+            trimming: None,
             replay: None,
             opened_steps: 0,
             opened_at: None,
@@ -230,6 +234,7 @@ impl OpenRun {
             Run::new(&self.timeline, &self.scenario, self.edits, self.edited.clone(), &self.extras);
         (run.first, run.hides_network) = (Rc::clone(&self.first), self.hides_network);
         run.rules.clone_from(&self.rules);
+        run.trimming.clone_from(&self.trimming);
         run.origin = self.source.origin.clone().map(Box::new);
         run
     }

@@ -32,6 +32,9 @@ impl Addressed {
 impl Controller {
     /// Whether the open session is other than the lesson's text would give it.
     pub fn is_readers_run(&self) -> bool {
+        if self.is_in_story() {
+            return false;
+        }
         self.session.has_other_start()
             || self.session.has_additions()
             || self.session.comparison.difference().is_some()
@@ -48,6 +51,9 @@ impl Controller {
     /// Whether the reader has changed the run that its place has given them.
     pub fn is_changed(&self) -> bool {
         let session = &self.session;
+        if self.is_in_story() {
+            return false;
+        }
         if let Some(kept) = &session.once_open.resumes {
             return !kept.is_unchanged;
         }

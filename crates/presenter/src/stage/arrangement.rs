@@ -10,6 +10,7 @@ use super::geometry::{Area, Point, Track, between, within};
 use super::plan::Oval;
 use super::shapes::{VARIANTS, ring};
 use super::{crack, seating};
+use crate::run::Run;
 use engine::sim::scene::{Board, Seats, Staging};
 use engine::sim::sorted::sort_by;
 use engine::sim::{Layout, Names, NodeId, Shape, World};
@@ -105,6 +106,31 @@ impl Arrangement {
             (true, false) => bare,
             // The board keeps its headline, and only the network takes that line.
             (true, true) => Arrangement { headline, board: below.board, ..bare },
+        }
+    }
+
+    /// The arrangement of a run with its own drawings. A node's view knows of no partition.
+    pub fn of(size: (f32, f32), run: &Run) -> Self {
+        let timeline = run.timeline();
+        let world = timeline.clock().world();
+        let layout = world.algorithm().layout(world.nodes(), world.params());
+        let mut arranged = Self::new(size, &layout, run.staging(), world);
+        if let Some(trimming) = &run.trimming {
+            arranged.put_at(&trimming.trim.places);
+        }
+        if run.has_eyes() {
+            arranged.groups.clear();
+        }
+        arranged
+    }
+
+    /// Puts the first nodes at these places, in percent of the room that their middles have.
+    fn put_at(&mut self, places: &[(u8, u8)]) {
+        let margin = (self.floor.width() * 0.03).max(RIM);
+        let room = self.floor.grown(-self.card.width / 2.0 - margin, -self.card.height / 2.0 - RIM);
+        for (at, (x, y)) in self.places.iter_mut().zip(places) {
+            let (x, y) = (f32::from(*x) / 100.0, f32::from(*y) / 100.0);
+            *at = Point::new(room.left + x * room.width(), room.top + y * room.height());
         }
     }
 

@@ -24,4 +24,5 @@ mod seating;
 mod shapes;
 pub mod solution;
 pub mod subjects;
+pub mod trimming;
 pub mod verbs;

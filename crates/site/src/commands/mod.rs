@@ -5,6 +5,7 @@ mod exercises;
 mod outage_report;
 mod puzzle_report;
 mod run;
+mod story;
 mod stress;
 
 use crate::pages::offline;
@@ -49,10 +50,12 @@ pub enum Command {
         /// The lesson's folder
         lesson: String,
     },
-    /// List the stations of a lesson's tour, with their moments
-    Tour {
+    /// Check a lesson's story, and list its steps with their addresses
+    Story {
         /// The lesson's folder
         lesson: String,
+        /// Instead, list what happens in this step, and all that its conditions can read
+        step: Option<String>,
     },
     /// Run the searches of a lesson's experiments again
     Search {
@@ -128,7 +131,7 @@ impl Command {
                 run::run(lessons, &lesson, &scenario, seconds)?
             }
             Command::Measure { lesson } => run::measure(&read(&lesson)?),
-            Command::Tour { lesson } => run::tour(&read(&lesson)?),
+            Command::Story { lesson, step } => story::report(lessons, &lesson, step.as_deref())?,
             Command::Search { lesson, experiment } => {
                 run::search(lessons, &lesson, experiment.as_deref())?
             }

@@ -1,5 +1,5 @@
-//! For authors: what happens in a run, whether the numbers of a text still hold, what its tour says
-//! when, and what its searches come to.
+//! For authors: what happens in a run, whether the numbers of a text still hold, and what its
+//! searches come to.
 
 use faultline::lessons::goal::deed;
 use faultline::lessons::source::evidence::{Finding, searches_of};
@@ -109,17 +109,6 @@ pub fn measure(lesson: &Lesson) -> String {
                 let _ = writeln!(text, "{mistake}");
             }
         }
-    }
-    text
-}
-
-/// What the tour says, and when.
-pub fn tour(lesson: &Lesson) -> String {
-    let mut text = String::new();
-    for station in &lesson.data.tour {
-        let ms = |time_us: u64| time_us as f64 / 1_000.0;
-        let (from, at) = (ms(station.from_us), ms(station.at_us));
-        let _ = writeln!(text, "{} {from:.3}..{at:.3} ms\n    {}", station.scenario, station.say);
     }
     text
 }

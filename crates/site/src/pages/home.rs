@@ -8,10 +8,10 @@ use crate::pages::{
     QUESTION, SITE, fallacies, lesson_cards, map, numbered_lessons, outages, routes,
 };
 use faultline::lessons::demo::{Demo, DemoPage, Setting};
-use faultline::lessons::path;
 use faultline::lessons::progress::Outline;
 use faultline::lessons::source::Lesson;
 use faultline::lessons::source::shape::Shape;
+use faultline::lessons::{path, story};
 use faultline::topics::{Topic, topic};
 use faultline::ui::pages::demos::DemoProps;
 use faultline::ui::pages::prerender;
@@ -143,16 +143,16 @@ fn ways_in(written: &Written<'_>, outlines: &[Outline], puzzles: &Puzzles) -> Ht
             p class="hero-acts" {
                 @if let Some(stop) = first {
                     @let address = format!("./lessons/{}/", stop.slug);
-                    a class="btn btn-main" data-way="start" href=(address) {
-                        // A draft may not have it.
-                        "Start" @if stop.number == 1 { " with the CAP theorem" }
+                    a class="btn btn-main" data-way="start" href={ (address) (story::ADDRESS) } {
+                        "Play the first story"
                     }
                     a class="btn btn-main" data-way="on" href=(address) hidden { "Go on" }
                 }
             }
             p class="hero-way" data-way="start" {
                 a href="#path" { (lessons) " lessons" }
-                ", " (experiments) " experiments, " (questions) " questions."
+                ", each with a four-minute story. " (experiments) " experiments, "
+                (questions) " questions."
             }
             p class="hero-way" data-way="on" hidden {}
             p class="hero-way hero-return" hidden {
@@ -202,7 +202,7 @@ fn progress(written: &Written<'_>) -> Html {
             }
             div id="forgetting" role="group" aria-labelledby="forgetting-asks" hidden {
                 p id="forgetting-asks" {
-                    "Delete your reached goals, bets, answers, puzzle scores, and practice schedule from this browser? "
+                    "Delete your played stories, reached goals, bets, answers, puzzle scores, and practice schedule from this browser? "
                     "Your scripts and your work on assignments stay."
                 }
                 div class="progress-acts" {

@@ -12,6 +12,7 @@ use faultline::lessons::LessonData;
 use faultline::lessons::path::{self, Stop};
 use faultline::lessons::source::Lesson;
 use faultline::lessons::source::shape::Shape;
+use faultline::lessons::story;
 use faultline::lessons::views::Views;
 use faultline::topics::topic;
 use faultline::ui::pages::prerender::{self, Still};
@@ -60,6 +61,7 @@ pub fn page(
                 (routes::turns(slug))
             }
             (playground(&still, opening(lesson, views)))
+            (story_cover(lesson))
         }
     };
     Ok(Page {
@@ -85,14 +87,25 @@ fn head(lesson: &Lesson) -> Html {
             @if !lesson.tour.is_empty() {
                 p class="lesson-tour" {
                     // The address is enough: the playground looks at it.
-                    a class="btn btn-main" href="#tour" { (icon("play")) "Two-minute tour" }
-                    "New here? See it happen first."
+                    a class="btn btn-main" href=(story::ADDRESS) { (icon("play")) "Play the story" }
+                    "New here? It takes a few minutes."
                     // A second target for a finger. Keyboards and screen readers have the button.
-                    a class="lesson-poster" href="#tour" tabindex="-1" aria-hidden="true" {
+                    a class="lesson-poster" href=(story::ADDRESS) tabindex="-1" aria-hidden="true" {
                         (portraits::small(""))
                     }
                 }
             }
+        }
+    }
+}
+
+/// What stands in place of a story until the program is there.
+fn story_cover(lesson: &Lesson) -> Html {
+    html! {
+        div class="story-cover" {
+            p class="story-title" { (lesson.data.title) }
+            p class="loading" { "The story is loading\u{2026}" }
+            a href="#main" { "Read the lesson instead" }
         }
     }
 }

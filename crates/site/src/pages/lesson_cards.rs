@@ -1,12 +1,13 @@
 //! The home page's lessons, each with a picture of its idea.
 
 use crate::pages::home::Written;
-use crate::pages::icons::rock;
+use crate::pages::icons::{icon, rock};
 use crate::pages::{capstone, conclusion, numbered_lessons, portraits};
 use faultline::class::duration;
 use faultline::lessons::path::{self, EPILOGUE, PATH, Part, Stop};
 use faultline::lessons::source::Lesson;
 use faultline::lessons::source::shape::Shape;
+use faultline::lessons::story;
 use maud::{Html, html};
 
 /// The path, part by part.
@@ -80,6 +81,13 @@ fn card(stop: &Stop, lesson: &Lesson, shape: &Shape) -> Html {
                 span class="topic-note" {
                     (shape.minutes(lesson)) " min · " (experiments) " experiments"
                     (pips(stop, experiments))
+                }
+                @if !lesson.tour.is_empty() {
+                    a class="topic-story" href={ (address) (story::ADDRESS) } {
+                        span { (icon("play")) "Play the story" }
+                        span { (icon("check")) "Story played" }
+                        span class="sr-only" { ": " (stop.title) }
+                    }
                 }
             }
         }

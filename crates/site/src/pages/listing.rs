@@ -6,11 +6,25 @@ use std::path::Path;
 #[derive(Default, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct Listing {
-    /// The station of the tour that stands for the lesson, from 1. Without it, the opening does.
-    pub picture: Option<usize>,
+    /// What stands for the lesson. Without it, the opening does.
+    pub picture: Option<Moment>,
     symptoms: Vec<String>,
     products: Vec<String>,
     words: Vec<String>,
+}
+
+/// A moment of one of a lesson's runs.
+#[derive(Deserialize)]
+#[serde(
+    untagged,
+    deny_unknown_fields,
+    expecting = "expected a station's number, or a table with `scenario` and `at`"
+)]
+pub enum Moment {
+    /// A station of its tour, from 1.
+    Station(usize),
+    /// A scenario, and a time such as "1.2 s".
+    Run { scenario: String, at: String },
 }
 
 impl Listing {

@@ -50,7 +50,7 @@ fn row(runs: Runs) -> Row {
 
     let row = |at_start, later, in_worker| Row { at_start, later, in_worker };
     match runs {
-        Runs::Lesson(_)  => row(&["topic"],                &[PANELS, CHECKLIST],            SEARCH),
+        Runs::Lesson(_)  => row(&["topic"],                &[PANELS, CHECKLIST, &["story"]], SEARCH),
         Runs::Sandbox(_) => row(&["topic"],                &[PANELS, CHECKLIST],            SEARCH),
         Runs::Puzzle(_)  => row(&["topic", "puzzle"],      &[PANELS, CHECKLIST],            SEARCH),
         Runs::Demos(_)   => row(&["topic", "demos"],       &[PANELS, CHECKLIST],            &[]),

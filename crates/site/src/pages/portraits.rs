@@ -2,10 +2,10 @@
 //! a preview for links to its page. `assets/portraits/main.mjs` writes the files.
 
 use crate::bundle::{pipe, tool};
-use crate::pages::listing::Listing;
+use crate::pages::listing::{Listing, Moment};
 use crate::pages::page::Page;
 use faultline::lessons::puzzle::Puzzle;
-use faultline::lessons::source::Lesson;
+use faultline::lessons::source::{Lesson, duration_us};
 use faultline::scenario::{Scenario, link};
 use faultline::sim::DisplayNames;
 use faultline::topics::topic;
@@ -43,7 +43,15 @@ impl Portrait {
     pub fn of_lesson(root: &Path, lesson: &Lesson) -> Result<Self, String> {
         let data = &lesson.data;
         let scene = match Listing::read(root, &data.slug)?.picture {
-            Some(number) => {
+            Some(Moment::Run { scenario, at }) => {
+                let at_us = duration_us(&at).filter(|_| lesson.scenarios.contains_key(&scenario));
+                let at_us = at_us.ok_or_else(|| {
+                    let slug = &data.slug;
+                    format!("{slug}/listing.toml: the picture needs one of the lesson's scenarios, and a time such as \"1.2 s\".")
+                })?;
+                named_scene(lesson, &scenario, Some(at_us))
+            }
+            Some(Moment::Station(number)) => {
                 let station = number.checked_sub(1).and_then(|index| data.tour.get(index));
                 let station = station.ok_or_else(|| {
                     format!(

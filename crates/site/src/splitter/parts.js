@@ -32,4 +32,5 @@ const parts = new Proxy({}, {
 });
 // Fetch what is needed at startup beside the main module, not after it. A failure is reported when the part is loaded.
 const first = (self.given ? given.inWorker : given.atStart).split(" ");
+if (self.document?.documentElement.hasAttribute("data-story")) first.push("story");
 first.flatMap((part) => given[part]?.split(" ") ?? []).forEach(fetched);

@@ -2,8 +2,8 @@
 
 use engine::sim::scene::{Drawing, Fill, Knob, Look, Piece, Press, Scene, Seat, Slots};
 use engine::sim::{
-    Choice, Cluster, Event, Flight, MessageId, NodeId, Protocol, Status, TimerId, Timers, Tone,
-    Trace,
+    Choice, Cluster, Event, Flight, MessageId, Names, NodeId, Protocol, Status, TimerId, Timers,
+    Tone, Trace,
 };
 
 /// How many events a scene looks back.
@@ -188,4 +188,9 @@ pub fn pausing<P: Protocol>(cluster: &Cluster<'_, P>, node: NodeId) -> Knob {
         Status::Paused => Knob::Deed(format!("Resume {name}"), Choice::Resume(node)),
         Status::Up => Knob::Deed(format!("Pause {name}"), Choice::Pause(node)),
     }
+}
+
+/// What stands under a vote in the tally of `counter`: "own", or "from 2".
+pub fn whose(voter: NodeId, counter: NodeId, names: Names) -> String {
+    if voter == counter { "own".to_owned() } else { format!("from {}", names.short(voter)) }
 }

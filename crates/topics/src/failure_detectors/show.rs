@@ -67,7 +67,7 @@ pub fn role(suspected: &[NodeId]) -> Role {
     match suspected {
         [] => Role::member("trusts all", "T", Tone::Follower),
         [one] => suspects(format!("suspects node {one}")),
-        [one, other] => suspects(format!("suspects {one} and {other}")),
+        [one, other] => suspects(format!("suspects nodes {one}, {other}")),
         [..] => suspects(format!("suspects {} nodes", suspected.len())),
     }
 }

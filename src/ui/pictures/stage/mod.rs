@@ -33,7 +33,7 @@ pub mod portrait;
 pub mod still;
 pub mod symbol;
 mod tag;
-pub(super) mod thing;
+pub(in crate::ui) mod thing;
 pub mod tools;
 mod trail;
 
@@ -54,7 +54,7 @@ use presenter::run::Run;
 use presenter::stage::arrangement::Arrangement;
 use presenter::stage::geometry::{Area, Point};
 use presenter::stage::groups::cluster_in_words;
-use presenter::stage::picture::{self, Key, Picture, Spot, paint};
+use presenter::stage::picture::{self, Key, Picture, Spot, paint, spoken};
 use presenter::stage::verbs;
 use std::rc::Rc;
 use web_sys::Element;
@@ -177,6 +177,8 @@ pub struct Stage {
     closed_menu: Option<Selected>,
     /// The message that has the focus.
     watched: Option<Selected>,
+    /// What the drawings showed when the run last stood still, or had made its point.
+    news: Vec<String>,
     /// The selector of the button to focus if the focused one disappears.
     stand_in: Option<&'static str>,
 }
@@ -207,6 +209,11 @@ impl Component for Stage {
             layout,
             arranged,
             spots: picture.spots(now_us),
+            news: if ctx.props().view_state.playing {
+                Vec::new()
+            } else {
+                spoken::news(&picture.scene)
+            },
             picture,
             now_us,
             pointed: None,
@@ -243,6 +250,7 @@ impl Component for Stage {
         self.look(ctx);
         self.let_go(ctx);
         self.keep_hold(ctx);
+        self.note_news(ctx.props().view_state, old.view_state);
         if !Rc::ptr_eq(&before, &self.picture)
             || old.view_state.stage_mode != ctx.props().view_state.stage_mode
         {
@@ -357,9 +365,9 @@ impl Component for Stage {
                     { hand.unwrap_or_default() }
                 </svg>
                 { for self.scene.documents.clone().map(|documents| exhibits::on_stage(documents, Rc::clone(&self.arranged), ctx.props())) }
-                { tools::view(ctx, picture, is_moved && !is_first_drag) }
+                if run.trimming.is_none() { { tools::view(ctx, picture, &self.news, is_moved && !is_first_drag) } }
                 { self.view_knobs(ctx) }
-                { flights::view(ctx, picture, self.listing.is_some()) }
+                if run.trimming.is_none() { { flights::view(ctx, picture, self.listing.is_some()) } }
                 { popover }
                 if over { { flag(".pg-picture", "data-raised") } }
             </div>
@@ -396,13 +404,9 @@ fn layout(ctx: &Context<Stage>) -> Layout {
 
 /// The room that the drawings need, as the reader looks at them.
 fn staging(ctx: &Context<Stage>) -> Staging {
-    let timeline = ctx.props().run.timeline();
-    let world = timeline.clock().world();
     match ctx.props().view_state.stage_mode {
         StageMode::Bare => Staging::default(),
-        StageMode::Idea | StageMode::Network => {
-            world.algorithm().staging(world.nodes(), world.params())
-        }
+        StageMode::Idea | StageMode::Network => ctx.props().run.staging(),
     }
 }
 
@@ -413,7 +417,10 @@ fn arrange(
     moved: &Moved,
 ) -> Rc<Arrangement> {
     let timeline = ctx.props().run.timeline();
-    let mut resting = Arrangement::new(size, layout, staging(ctx), timeline.clock().world());
+    let mut resting = match ctx.props().view_state.stage_mode {
+        StageMode::Bare => Arrangement::new(size, layout, staging(ctx), timeline.clock().world()),
+        StageMode::Idea | StageMode::Network => Arrangement::of(size, &ctx.props().run),
+    };
     if resting.has_whole_board() && ctx.props().view_state.stage_mode == StageMode::Network {
         resting.board = None;
     }
@@ -468,10 +475,20 @@ impl Stage {
                 Rc::new(picture::scene(&self.arranged, &tried))
             }
             None if self.picture.scene.flows => {
-                Rc::new(ctx.props().run.subjects.marked(picture::scene(&self.arranged, &timeline)))
+                Rc::new(picture::shown_scene(&ctx.props().run, &self.arranged))
             }
             None => Rc::clone(&self.picture.scene),
         };
+    }
+
+    /// The drawings of a run that plays change faster than anyone can listen. So they are told at rest,
+    /// and once when a move has played out and the run goes on.
+    fn note_news(&mut self, now: ViewState, before: ViewState) {
+        if !now.playing || now.is_going_on && !before.is_going_on {
+            self.news = spoken::news(&self.picture.scene);
+        } else if !now.is_going_on {
+            self.news.clear();
+        }
     }
 
     /// Places all nodes again.

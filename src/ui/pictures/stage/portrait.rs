@@ -17,12 +17,7 @@ pub fn view(run: Run, size: (f32, f32)) -> Html {
         return crowd(props);
     }
 
-    let timeline = props.run.timeline();
-    let world = timeline.clock().world();
-
-    let layout = world.algorithm().layout(world.nodes(), world.params());
-    let staging = world.algorithm().staging(world.nodes(), world.params());
-    let arranged = Rc::new(Arrangement::new(size, &layout, staging, world));
+    let arranged = Rc::new(Arrangement::of(size, &props.run));
     let (picture, now_us) = look_at(&props, &arranged, None, None);
 
     let pen = Pen::still(&picture, &picture.scene);

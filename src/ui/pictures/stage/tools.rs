@@ -12,8 +12,8 @@ use presenter::stage::picture::{Picture, has_nodes, spoken};
 use presenter::stage::verbs::lock;
 use yew::prelude::*;
 
-/// The stage's buttons. `moved`: whether a node was put somewhere by hand.
-pub fn view(ctx: &Context<Stage>, picture: &Picture, moved: bool) -> Html {
+/// The stage's buttons, and the drawings' `news` for screen readers. `moved`: whether a node was put somewhere by hand.
+pub fn view(ctx: &Context<Stage>, picture: &Picture, news: &[String], moved: bool) -> Html {
     let StageProps { run, view_state, act } = ctx.props();
     let arranged = &picture.key.arranged;
     let is_whole = arranged.has_whole_board();
@@ -42,18 +42,16 @@ pub fn view(ctx: &Context<Stage>, picture: &Picture, moved: bool) -> Html {
             if is_whole && arranged.staging.has_knobs && !view_state.playing && !is_aiming && has_just_sent(&run.timeline()) {
                 <p class="stage-hint stage-sent" data-says="">{ "Your request is on its way. Press Play." }</p>
             }
-            { announcements(picture, view_state.playing) }
+            { announcements(picture, news) }
         </>
     }
 }
 
-/// What the picture shows as its point, for `assets/announcer.js`. A drop is in the caption already,
-/// and the drawings of a run that plays change faster than anyone can listen.
-fn announcements(picture: &Picture, is_playing: bool) -> Html {
+/// What the picture shows as its point, for `assets/announcer.js`. A drop is in the caption already.
+fn announcements(picture: &Picture, news: &[String]) -> Html {
     let lost = picture.losses.iter().filter(|loss| !loss.by_hand).map(spoken::loss);
-    let news = if is_playing { Vec::new() } else { spoken::news(&picture.scene) };
     let says = |words: String| html! { <p data-says="">{ words }</p> };
-    html! { <div class="sr-only" aria-hidden="true">{ for lost.chain(news).map(says) }</div> }
+    html! { <div class="sr-only" aria-hidden="true">{ for lost.chain(news.iter().cloned()).map(says) }</div> }
 }
 
 /// Whether the last step was a request that sent a message, which a drawing alone does not show.

@@ -22,12 +22,12 @@ pub fn StepsPanel(props: &PanelsProps) -> Html {
             <li aria-current={(number == told).then_some("step")}>
                 <button class="link-btn" type="button" onclick={emits(&props.act, line.seek())}>{ &line.say }</button>
                 if !line.means.is_empty() { { " " }{ &line.means } }
-                if is_timed { { " " }<span class="story-at num">{ format_time(line.time_us()) }</span> }
+                if is_timed { { " " }<span class="found-at num">{ format_time(line.time_us()) }</span> }
             </li>
         }
     };
     html! {
-        <ol class={classes!("story", is_timed.then_some("story-timed"))} ref={list}>
+        <ol class={classes!("found-steps", is_timed.then_some("found-timed"))} ref={list}>
             { for (1..).zip(&story.lines).map(item) }
         </ol>
     }

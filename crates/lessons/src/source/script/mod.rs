@@ -21,7 +21,7 @@ use engine::sim::{
     Timeline,
 };
 pub(super) use play::node;
-pub(super) use read::{amended, followed_by, read_inline};
+pub(super) use read::{amended, continued, followed_by, read_inline};
 pub use read::{call, params, read_all};
 use scenario::deed::Deed;
 use scenario::{Bookmark, Scenario};
@@ -220,6 +220,18 @@ impl Script {
     pub fn node(&self, value: &Value<'_>, timeline: &Timeline) -> Result<NodeId, Mistake> {
         let who = read::who(self, value)?;
         play::node(timeline.clock().world(), &who).map_err(|says| value.mistake(says))
+    }
+
+    /// The message in flight that an author means at a moment of its run.
+    pub(super) fn message(
+        &self,
+        value: Value<'_>,
+        timeline: &Timeline,
+    ) -> Result<MessageId, Mistake> {
+        let place = value.mistake("");
+        let found = play::named(timeline, &read::messages(self, value)?);
+        let first = found.and_then(|all| all.first().copied().ok_or_else(String::new));
+        first.map_err(|says| Mistake { says, ..place })
     }
 
     /// The scenario that it is, with another seed than its own if one is given. Plays it to find

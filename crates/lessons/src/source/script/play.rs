@@ -162,7 +162,7 @@ fn grouped(world: &World, groups: &[Group]) -> Result<Vec<u8>, String> {
 }
 
 /// The messages in flight that an author means.
-fn named(timeline: &Timeline, names: &[MessageName]) -> Result<Vec<MessageId>, String> {
+pub fn named(timeline: &Timeline, names: &[MessageName]) -> Result<Vec<MessageId>, String> {
     let world = timeline.clock().world();
     let mut all = Vec::new();
     for name in names {

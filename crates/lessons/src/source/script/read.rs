@@ -59,6 +59,31 @@ pub fn followed_by(script: &Script, steps: Vec<Fields<'_>>, mistakes: &mut Mista
     longer
 }
 
+/// A script that opens at `from_us`, with other params from its start, and with `moves` among its steps.
+/// Each move is made then, or `after` so long.
+pub fn continued(
+    script: &Script,
+    from_us: u64,
+    with: Option<Fields<'_>>,
+    moves: Vec<Fields<'_>>,
+    mistakes: &mut Mistakes,
+) -> Result<Script, Mistake> {
+    let mut changed = Script { open_us: from_us, ..script.clone() };
+    for (index, value) in with.map_or_else(Vec::new, |with| params(script.entry, with, mistakes)) {
+        changed.params.set(index, value);
+    }
+    for mut fields in moves {
+        let place = fields.mistake("");
+        let after_us = fields.take("after").map_or(Ok(0), |after| after.duration_us())?;
+        let action = Reader::new(script.topic, mistakes).deed(script, &mut fields)?;
+        fields.finish(mistakes);
+        let at_us = from_us.saturating_add(after_us);
+        changed.steps.push(Step { file: place.file, line: place.line, at_us, action });
+    }
+    changed.steps.sort_by_key(|step| step.at_us);
+    Ok(changed)
+}
+
 struct Reader<'a> {
     topic: &'static Topic,
     files: &'a [(String, String, String)],
@@ -202,12 +227,17 @@ impl<'a> Reader<'a> {
 
     fn step(&mut self, script: &Script, fields: &mut Fields<'_>) -> Result<(u64, Action), Mistake> {
         let at_us = fields.need("at", "\"1.2 s\"")?.duration_us()?;
+        Ok((at_us, self.deed(script, fields)?))
+    }
+
+    /// The one action among these fields.
+    fn deed(&mut self, script: &Script, fields: &mut Fields<'_>) -> Result<Action, Mistake> {
         let found: Vec<(&Deed, Value<'_>)> =
             DEEDS.iter().filter_map(|deed| Some((deed, fields.take(name_of(deed))?))).collect();
         let known = || DEEDS.iter().map(name_of).collect::<Vec<_>>();
         let mut found = found.into_iter();
         match (found.next(), found.next()) {
-            (Some((deed, value)), None) => Ok((at_us, self.action(script, deed, value)?)),
+            (Some((deed, value)), None) => self.action(script, deed, value),
             (Some((first, _)), Some((second, value))) => Err(value.mistake(format!(
                 "a step does one thing, but this one has `{}` and `{}`. Write two steps.",
                 name_of(first),
@@ -504,7 +534,7 @@ fn links(script: &Script, value: Value<'_>) -> Result<Vec<(Who, Who)>, Mistake> 
     Ok(all)
 }
 
-fn messages(script: &Script, value: Value<'_>) -> Result<Vec<MessageName>, Mistake> {
+pub fn messages(script: &Script, value: Value<'_>) -> Result<Vec<MessageName>, Mistake> {
     let place = value.mistake("");
     let expected = "a message such as \"0>2 RequestVote\" or \"0>2 #3\"";
     let mut all = Vec::new();

@@ -7,7 +7,7 @@ use crate::controller::source::OpenedBy;
 use crate::controller::{Controller, Done, Place};
 use engine::sim::Position;
 use lessons::outage::PLAY;
-use lessons::preset;
+use lessons::{preset, story};
 use scenario::link::{self, Source};
 use scenario::{Bookmark, Scenario};
 use std::rc::Rc;
@@ -38,9 +38,14 @@ impl Controller {
         } else if let Some(link) = fragment.strip_prefix("#watch=") {
             self.admit(Kind::Open)?;
             self.open_to_watch(link)
-        } else if fragment == "#tour" {
+        } else if ["#tour", story::ADDRESS].contains(&fragment) {
             self.admit(Kind::Open)?;
-            self.begin_tour_at(self.last_station)
+            self.begin_tour()
+        } else if let Some((story::ADDRESS, trail)) = fragment.split_once('=') {
+            self.admit(Kind::Open)?;
+            self.open_story(trail)
+        } else if self.is_in_story() {
+            self.return_to_text()
         } else {
             Ok(())
         }

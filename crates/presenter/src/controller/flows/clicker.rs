@@ -1,4 +1,4 @@
-//! A presenter's clicker. Its two buttons lead through the tour and then each experiment, by the
+//! A presenter's clicker. Its two buttons lead through the story and then each experiment, by the
 //! same actions that the presenter could take by hand.
 
 use crate::action::{Action, Exploring, Walking};
@@ -72,7 +72,9 @@ impl Controller {
     /// `None` outside a walkthrough, and at the end of a found run.
     fn next_in_walkthrough(&self) -> Option<Action> {
         match self.session.overlay {
-            _ if self.can_go_on() => Some(Action::Walk(Walking::Next)),
+            _ if self.can_go_on() || self.story_step().is_some_and(|shown| !shown.has_arrived) => {
+                Some(Action::Walk(Walking::Next))
+            }
             Overlay::Tour { .. } => Some(self.opening_of(0)),
             Overlay::Why { .. } => Some(Action::Walk(Walking::Leave)),
             _ => None,

@@ -12,6 +12,7 @@ use crate::units::Unit;
 use engine::sim::limits::TIME_US_MAX;
 use engine::sim::scene::Board;
 use engine::sim::{Layout, MessageId, ParamSpec};
+use lessons::story::Pace;
 use lessons::{Caption, Experiment};
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -30,6 +31,9 @@ const SEQUEL: Detail = Detail { reach: 0, routine_ms: 4_000.0 };
 const WIN: Detail = Detail { reach: 0, routine_ms: 1_500.0 };
 /// For the way to a station of a tour.
 const STATION: Detail = Detail { reach: 4, routine_ms: 4_000.0 };
+/// For a step of a story that asks for less, and for one in which an amount builds up.
+const QUICK_STEP: Detail = Detail { reach: 0, routine_ms: 2_000.0 };
+const LONG_STEP: Detail = Detail { reach: 0, routine_ms: 6_000.0 };
 /// For the way to a stop of "Why?", which the reader has seen before.
 const REPLAY: Detail = Detail { reach: 1, routine_ms: 1_500.0 };
 /// For the fix of an outage, which plays the whole story again.
@@ -246,7 +250,11 @@ impl Controller {
                 Overlay::Why { .. } => REPLAY,
                 Overlay::Found { .. } => AMOUNT,
                 _ if self.beat().is_some_and(|beat| !beat.verdict.is_empty()) => FIX,
-                _ => STATION,
+                _ => match self.story_step().map(|shown| shown.step.pace) {
+                    Some(Pace::Quick) => QUICK_STEP,
+                    Some(Pace::Long) => LONG_STEP,
+                    Some(Pace::Usual) | None => STATION,
+                },
             };
             return (way_us, detail);
         }
@@ -298,7 +306,7 @@ impl Session {
         let timeline = self.run.timeline.borrow();
         let world = timeline.clock().world();
         let has_network = || {
-            let staging = world.algorithm().staging(world.nodes(), world.params());
+            let staging = self.run.handle().staging();
             let is_drawn = staging.board != Board::Whole || staging.draws_messages;
             is_drawn || self.view_state.stage_mode != StageMode::Idea
         };

@@ -107,7 +107,7 @@ impl Controller {
     }
 
     /// Shows the run that the reader has left at a part, or else the part's own.
-    fn show_part(&mut self, text_part: TextPart) -> Done {
+    pub(super) fn show_part(&mut self, text_part: TextPart) -> Done {
         let (own, frame) = self.place_and_frame(&text_part)?;
         let kept = match self.places.left_at(&text_part, &own) {
             Some((place, run)) => {
@@ -181,7 +181,7 @@ impl Controller {
     fn holds_picture(&self) -> bool {
         let is_led = !matches!(self.page, PageKind::Lesson)
             || self.session.overlay.is_challenge()
-            || self.session.tour().is_some_and(|tour| !tour.is_at_end());
+            || self.is_in_story();
         // A link may scroll the text, and its run must not be gone before the reader has seen it. Past
         // the link's moment, it might play forever.
         let is_on_its_way = self.session.player.is_playing()

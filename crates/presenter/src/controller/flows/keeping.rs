@@ -18,6 +18,9 @@ const TOO_LONG: &str = "This run is too long for a link, so a reload or another 
 impl Controller {
     /// What is on the stage. The error says why the run cannot be kept.
     pub fn keep(&self) -> Result<Kept, String> {
+        if self.is_in_story() {
+            return Ok(Kept { story: Some(self.trail.text().to_owned()), ..Kept::default() });
+        }
         let open = (self.has_work() || self.needs_link()).then(|| self.keep_run()).transpose()?;
         let place = &self.session.place;
         let is_unaddressed = place.has_original() && self.addressed.place.as_ref() != Some(place);

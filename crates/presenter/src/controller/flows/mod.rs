@@ -32,6 +32,7 @@ mod resuming;
 mod scrubbing;
 mod search;
 mod setting;
+pub(super) mod storytelling;
 mod telling;
 mod time;
 mod tools;

@@ -30,6 +30,9 @@ impl Controller {
 
     /// Shows what was on the stage at an address. If that was nothing special, its `fragment` says.
     pub(crate) fn resume(&mut self, mut kept: Kept, fragment: &str) -> Done {
+        if let Some(trail) = &kept.story {
+            return self.open_story(trail);
+        }
         self.has_extra_requests = !kept.are_clients_silent;
         self.migrate(&mut kept);
         let Some(place) = kept.place else { return self.follow_address(fragment) };

@@ -23,6 +23,9 @@ impl Controller {
 
     pub(crate) fn walk(&mut self, walking: Walking) -> Done {
         let Some(&Walkthrough { index, .. }) = self.session.walkthrough() else { return Ok(()) };
+        if self.is_in_story() {
+            return self.walk_story(walking);
+        }
         if walking == Walking::Next
             && self.story_bet().is_some()
             && let Overlay::Tour { asks: asks @ false, .. } = &mut self.session.overlay
@@ -37,8 +40,8 @@ impl Controller {
         match walking {
             Walking::Next if self.can_go_on() => self.go_to_stop(index + 1, true),
             Walking::Back if self.can_go_back() => self.go_to_stop(index - 1, false),
-            Walking::Next | Walking::Back => Ok(()),
-            Walking::Leave => self.leave_walkthrough(),
+            Walking::Next | Walking::Back | Walking::Take(_) => Ok(()),
+            Walking::Leave | Walking::Close => self.leave_walkthrough(),
         }
     }
 
@@ -61,20 +64,28 @@ impl Controller {
         if self.session.why().is_some() {
             return self.leave_why();
         }
-        if !self.can_go_on() {
-            self.last_station = 0;
-            self.has_finished_tour |= self.session.tour().is_some();
-        }
+        self.note_leaving();
         self.take_over()
     }
 
-    /// Hands the run to the reader, if the page leads. What a tour's scenario had yet to do is
+    /// A tour that is left at its end begins anew next time.
+    pub(super) fn note_leaving(&mut self) {
+        if !self.can_go_on() {
+            (self.last_station, self.trail) = Default::default();
+            self.has_finished_tour |= self.session.tour().is_some();
+        }
+    }
+
+    /// Hands the run to the reader, if the page leads. What the scenario had yet to do is
     /// dropped, so that from here on only the reader intervenes.
     pub(crate) fn take_over(&mut self) -> Done {
         self.session.end_why();
         self.session.end_decision();
         if self.session.tour().is_none() {
             return Ok(());
+        }
+        if self.is_in_story() {
+            return self.hand_over_story();
         }
         self.session.overlay.lift();
 

@@ -5,6 +5,7 @@ use crate::action::Selected;
 use crate::stage::geometry::Point;
 use engine::sim::scene::Scene;
 use engine::sim::{Conditions, Latency, MessageId, NodeId, Timeline, World};
+use lessons::story::Part;
 use std::rc::Rc;
 
 /// Up to this many links, as among four nodes, all of them stay in sight.
@@ -100,7 +101,8 @@ fn paint_link(key: &Key, timeline: &Timeline, a: NodeId, b: NodeId) -> LinkPictu
     let (world, network) = (timeline.clock().world(), timeline.clock().network());
     let (names, line) = (key.arranged.names, key.arranged.line(a, b));
     let parted = is_parted(world, a, b);
-    let (there, back) = (world.is_cut(a, b), world.is_cut(b, a));
+    let [there, back] =
+        [(a, b), (b, a)].map(|(from, to)| world.is_cut(from, to) && !key.run.has_eyes());
     let special =
         [(a, b), (b, a)].into_iter().find(|(from, to)| is_special(key, timeline, *from, *to));
     let (state, note) = match (there, back, special) {
@@ -134,7 +136,9 @@ fn paint_link(key: &Key, timeline: &Timeline, a: NodeId, b: NodeId) -> LinkPictu
 
 /// Whether a link has conditions of its own that the reader may see.
 fn is_special(key: &Key, timeline: &Timeline, from: NodeId, to: NodeId) -> bool {
-    timeline.clock().network().is_special(from, to) && !key.run.hides_link(from, to)
+    timeline.clock().network().is_special(from, to)
+        && key.run.draws(Part::Links)
+        && !key.run.hides_link(from, to)
 }
 
 /// Whether a partition stands between two nodes.

@@ -2,7 +2,7 @@
 //! the crash or the cut that lost them. They go when their fault is repaired.
 
 use super::cuts::Cuts;
-use super::messages::{MarkPicture, barrier, mark};
+use super::messages::{MarkPicture, barrier, is_shown, mark};
 use super::motion::Motion;
 use super::tolls::{Cause, Toll, lost_by, tolls};
 use super::{Key, Picture, Tag};
@@ -12,6 +12,7 @@ use crate::stage::routes::Routes;
 use engine::sim::scene::Scene;
 use engine::sim::sorted::sort_by_key;
 use engine::sim::{Choice, Event, Flight, Timeline};
+use lessons::story::Part;
 use std::rc::Rc;
 
 /// How many marks there are at most.
@@ -92,7 +93,7 @@ pub(super) fn paint_losses(
             Some(toll) => is_asked_for || tolls[toll].count <= MARKS_MAX as u64,
             None => event.by_hand && !is_replaced(event, flight, timeline),
         };
-        if !matters {
+        if !matters || !is_shown(key, world, flight) {
             continue;
         }
 
@@ -100,7 +101,7 @@ pub(super) fn paint_losses(
         let known = before
             .filter(|_| key.arranged.has_rows())
             .and_then(|before| last_seen(before, key, flight));
-        let mark = known.unwrap_or_else(|| mark(&key.arranged, routes, world, flight));
+        let mark = known.unwrap_or_else(|| mark(key, routes, world, flight));
         let progress = progress_at_loss(key, event, flight, &mark, cuts, before);
         // A label and a dot of the same progress are not in the same place. The cross lies behind neither.
         let end = mark.wire.at(mark.on_wire(progress, true).max(mark.on_wire(progress, false)));
@@ -129,7 +130,7 @@ pub(super) fn paint_losses(
     // By their links, so that a new loss moves no count.
     let mut turns = Vec::from_iter(0..tolls.len());
     sort_by_key(&mut turns, |turn| tolls[*turn].link);
-    for turn in turns.into_iter().take(COUNTS_MAX) {
+    for turn in turns.into_iter().take(COUNTS_MAX).filter(|_| key.run.draws(Part::Losses)) {
         let loss = named[turn].map(|at| &marks[at]);
         tags.extend(count(key, &tolls[turn], loss, tolls.len() <= WORDY_MAX, room));
     }

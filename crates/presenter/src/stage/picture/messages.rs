@@ -173,6 +173,11 @@ pub(super) fn is_waiting(world: &World, flight: &Flight) -> bool {
     flight.ends_us <= world.now_us() && is_stuck
 }
 
+/// Whether the picture has this message. A story may leave some out.
+pub(super) fn is_shown(key: &Key, world: &World, flight: &Flight) -> bool {
+    key.run.trimming.as_ref().is_none_or(|trimming| trimming.message(flight, world).is_some())
+}
+
 pub(super) fn paint_messages(
     key: &Key,
     routes: Option<&Routes>,
@@ -182,7 +187,8 @@ pub(super) fn paint_messages(
     before: Option<&Picture>,
 ) -> (Vec<MessagePicture>, usize) {
     // Of too many, an even sample is drawn. The first ones would all be of one sender.
-    let in_flight = world.in_flight_unordered().count();
+    let is_shown = |flight: &&Flight| is_shown(key, world, flight);
+    let in_flight = world.in_flight_unordered().filter(is_shown).count();
     let stride = in_flight.div_ceil(MESSAGES_DRAWN_MAX).next_power_of_two();
     let is_drawn = |flight: &&Flight| {
         let id = flight.id;
@@ -190,7 +196,7 @@ pub(super) fn paint_messages(
             || key.singles_out(Selected::Message(id))
     };
 
-    let drawn = world.in_flight().filter(is_drawn).take(MESSAGES_DRAWN_MAX);
+    let drawn = world.in_flight().filter(is_shown).filter(is_drawn).take(MESSAGES_DRAWN_MAX);
     let messages = drawn.map(|flight| {
         let look = look_of(&scene.message_looks, &flight.id);
         paint_message(key, routes, world, cuts, flight, look, before)
@@ -221,10 +227,11 @@ fn paint_message(
         std::ptr::addr_eq(Rc::as_ptr(&old.flight.payload), Rc::as_ptr(&flight.payload))
             && old.mark.look == look
             && routes.is_none()
+            && key.run.trimming.is_none()
             && before.is_some_and(|before| before.key.arranged == key.arranged)
     });
     let mark = unchanged.map_or_else(
-        || Rc::new(mark(&key.arranged, routes, world, flight).dressed(look)),
+        || Rc::new(mark(key, routes, world, flight).dressed(look)),
         |old| Rc::clone(&old.mark),
     );
 
@@ -260,22 +267,27 @@ pub(super) fn barrier(arranged: &Arrangement, mark: &MarkPicture) -> f32 {
 }
 
 pub(super) fn mark(
-    arranged: &Arrangement,
+    key: &Key,
     routes: Option<&Routes>,
     world: &World,
     flight: &Flight,
 ) -> MarkPicture {
+    let arranged = &*key.arranged;
     let (algorithm, names, payload) = (world.algorithm(), arranged.names, &*flight.payload);
     let MessageId { from, to, copy, .. } = flight.id;
     let kind = algorithm.kinds().get(usize::from(algorithm.kind(payload)));
     let (tone, reply) = kind.map_or((Tone::Neutral, false), |kind| (kind.tone, kind.reply));
     let text = match arranged.places.len() {
+        0..=3 if key.run.trimming.is_some() && arranged.stage.right < 600.0 => 14.0,
         _ if arranged.stage.right < 480.0 => 12.0,
         0..=3 if arranged.stage.right >= 600.0 => 15.0,
         _ => 13.0,
     };
-    let label = shortened(&names.within(&algorithm.label(payload)), text, 16.0 * text);
-    let mut items = algorithm.carries(payload);
+    let usual = names.within(&algorithm.label(payload));
+    let own = key.run.trimming.as_ref().and_then(|trimming| trimming.message(flight, world));
+    let own = own.map(|(label, _)| label).filter(|label| *label != usual);
+    let mut items = if own.is_some() { Vec::new() } else { algorithm.carries(payload) };
+    let label = shortened(&own.unwrap_or(usual), text, 16.0 * text);
     // A label of several words has made its point, and a blank token makes none.
     items.retain(|items| {
         items.shown.iter().any(|item| !item.sign.is_empty()) && !label.contains(' ')

@@ -35,6 +35,7 @@ use crate::run::Run;
 use engine::sim::scene::{Cargo, Drawing, Look, Scene, Staging};
 use engine::sim::sorted::sort_by_key;
 use engine::sim::{MessageId, Timeline};
+use lessons::story::Part;
 use std::rc::Rc;
 
 /// With more messages than this in flight, most of them are drawn together, as a swarm of dots.
@@ -115,7 +116,7 @@ impl Key {
 /// positions.
 pub fn paint(key: Key, timeline: &Timeline, before: Option<&Picture>) -> Picture {
     let world = timeline.clock().world();
-    let scene = Rc::new(key.run.subjects.marked(scene(&key.arranged, timeline)));
+    let scene = Rc::new(shown_scene(&key.run, &key.arranged));
     let (nodes, rings) = nodes::paint_nodes(&key, timeline, &scene);
     // A picture of another cluster says nothing about this one.
     let before = before.filter(|before| before.nodes.len() == nodes.len());
@@ -145,18 +146,21 @@ pub fn paint(key: Key, timeline: &Timeline, before: Option<&Picture>) -> Picture
     let links = links::paint_links(&key, timeline, &scene, &messages);
     let mut room = Room::new(&key.arranged, &scene);
     let tags = tags::place_tags(&key.arranged, &scene, &links, &mut room);
-    let calls = calls::paint_calls(&key, timeline, &mut room);
+    let has_callers = key.run.draws(Part::Callers);
+    let calls =
+        if has_callers { calls::paint_calls(&key, timeline, &mut room) } else { Vec::new() };
     let (losses, lost) =
         losses::paint_losses(&key, timeline, &scene, routes.as_ref(), &cuts, before, &mut room);
     let is_clear = losses.is_empty() && lost.is_empty();
     let faded = before.filter(|_| is_clear).and_then(|before| losses::faded(before, &key));
-    let pile = tags::pile(&key.arranged, world, &mut room);
-    let setting = tags::setting(&key, timeline, &mut room);
+    let is_whole = key.run.trimming.is_none();
+    let pile = is_whole.then(|| tags::pile(&key.arranged, world, &mut room)).flatten();
+    let setting = is_whole.then(|| tags::setting(&key, timeline, &mut room)).flatten();
 
     let mut picture = Picture {
         bursts: Vec::new(),
         is_manual: timeline.clock().is_manual(),
-        groups: world.groups().to_vec(),
+        groups: if key.run.has_eyes() { Vec::new() } else { world.groups().to_vec() },
         links,
         losses,
         lost,
@@ -186,6 +190,16 @@ pub fn scene(arranged: &Arrangement, timeline: &Timeline) -> Scene {
         return Scene::default();
     }
     world.algorithm().scene(world, &timeline.record().trace, timeline.now_us())
+}
+
+/// That scene as a run's page shows it: trimmed for a story, and with the caption's subjects marked.
+pub fn shown_scene(run: &Run, arranged: &Arrangement) -> Scene {
+    let timeline = run.timeline();
+    let whole = scene(arranged, &timeline);
+    match &run.trimming {
+        Some(trimming) => trimming.scene(whole, timeline.clock().world()),
+        None => run.subjects.marked(whole),
+    }
 }
 
 /// The look that a scene gives a node or a message.

@@ -6,11 +6,13 @@ use crate::action::Selected;
 use crate::stage::card::{Card, shortened};
 use crate::stage::geometry::{Point, degrees};
 use crate::stage::repair::is_repaired_since;
+use crate::stage::trimming::Trimming;
 use crate::tone::{status_name, tone_name};
 use engine::sim::scene::{Drawing, Scene, Seat, Seats, Symbol};
 use engine::sim::{
     Figure, Items, NodeId, NodeView, Role, RoleKind, Status, Timeline, Tone, World, capital,
 };
+use lessons::story::Part;
 use lessons::typeset::text_width;
 use std::fmt::Write as _;
 use std::rc::Rc;
@@ -106,10 +108,47 @@ pub(super) fn paint_nodes(
             let violations = violations.filter(|one| !timeline.was_never_promised(one));
             let mut own = violations.filter(|violation| violation.broken.nodes.contains(&id));
             let witness = scene.harms.is_empty()
+                && key.run.draws(Part::Harms)
                 && own.any(|violation| !is_repaired_since(violation.step, timeline));
-            (Rc::new(NodePicture { witness, ..node }), ring)
+            let node = NodePicture { witness, ..node };
+            match &key.run.trimming {
+                Some(trimming) => (Rc::new(trimmed(node, trimming, world)), ring),
+                None => (Rc::new(node), ring),
+            }
         })
         .unzip()
+}
+
+/// A node in a story. Whatever else is left out, it says that it has crashed or is paused.
+fn trimmed(node: NodePicture, trimming: &Trimming, world: &World) -> NodePicture {
+    let plain = tone_name(Tone::Neutral);
+    if trimming.hides(node.id) {
+        let words = node.name.as_str().into();
+        let (lines, items) = Default::default();
+        let (state, sign, points) = ("unknown", None, None);
+        return NodePicture { role: plain, state, sign, lines, items, points, words, ..node };
+    }
+    if trimming.has(Part::Roles) && trimming.has(Part::Badges) {
+        let lines = node.lines.iter().map(|line| trimming.trim.label(line).0).collect();
+        return NodePicture { lines, ..node };
+    }
+
+    let algorithm = world.algorithm();
+    let is_up = world.status(node.id) == Status::Up;
+    let has_role = trimming.has(Part::Roles) || !is_up;
+    let role = note(world, node.id, &algorithm.role(world, node.id).unwrap_or_default());
+    let [role, badge] =
+        [(has_role, role), (trimming.has(Part::Badges), algorithm.view(world, node.id).badge)].map(
+            |(is_shown, text)| if is_shown { trimming.trim.label(&text).0 } else { String::new() },
+        );
+    NodePicture {
+        role: if has_role { node.role } else { plain },
+        sign: node.sign.filter(|_| has_role),
+        lines: node.card.state(&role, &badge, true),
+        items: if trimming.has(Part::Seats) { node.items.clone() } else { Vec::new() },
+        points: None,
+        ..node
+    }
 }
 
 fn paint_node(key: &Key, world: &World, id: NodeId, scene: &Scene) -> (NodePicture, Option<Ring>) {
@@ -124,7 +163,7 @@ fn paint_node(key: &Key, world: &World, id: NodeId, scene: &Scene) -> (NodePictu
     let view = if card.has_name() { algorithm.view(world, id) } else { NodeView::default() };
     let armed = view
         .countdown
-        .filter(|_| status != Status::Down && !look.hides_timer)
+        .filter(|_| status != Status::Down && !look.hides_timer && key.run.draws(Part::Timers))
         .and_then(|code| world.slot(id)?.timers().find(|timer| timer.code == code));
     let ring = armed.map(|timer| Ring { set_us: timer.set_us, due_us: timer.due_us });
     let idle = is_yet_to_start(world, id);

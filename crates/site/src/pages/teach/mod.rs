@@ -70,8 +70,8 @@ fn ways() -> Html {
             section {
                 h2 { "Present" }
                 p { "In any lesson, choose Tools and then Present. The playground fills the projector, and Escape takes you back." }
-                p { "Each lesson has a two-minute tour to open a lecture with. Before you press Play in an experiment, let the room bet." }
-                a class="btn" href="./lessons/08-leader-election/?present#tour" { "Present a tour" }
+                p { "Each lesson has a four-minute story to open a lecture with. Before you press Play in an experiment, let the room bet." }
+                a class="btn" href="./lessons/08-leader-election/?present#story" { "Present a story" }
             }
             section {
                 h2 { "Embed" }

@@ -11,7 +11,7 @@ use crate::common::quorum_register::Message::{State, Store, Stored};
 use crate::common::quorum_register::Register;
 use crate::common::reach::{can_ask, running};
 use crate::common::scene::{
-    arrived, asking, color_messages, dress_nodes, hue, recent, sent, tally,
+    arrived, asking, color_messages, dress_nodes, hue, recent, sent, tally, whose,
 };
 use engine::sim::scene::{
     Fill, Headline, Knob, Lanes, Look, Piece, Pin, Region, Scene, Seat, Seats, Slots, Staging,
@@ -217,8 +217,7 @@ fn answers(cluster: &Nodes<'_>, node: NodeId, trace: &Trace) -> Option<Slots> {
     let (needs, verb) = if is_storing { (writes, "stored") } else { (reads, "replied") };
     // A large number would be taken for the value, which stood here a moment ago.
     let vote = |from: NodeId| {
-        let whose = if from == node { "own".to_owned() } else { format!("from {from}") };
-        Piece::new(from.0, "✓", Tone::Leader).under(whose)
+        Piece::new(from.0, "✓", Tone::Leader).under(whose(from, node, cluster.names()))
     };
     Some(tally(answered.into_iter().map(vote), cluster.nodes(), needs.into(), verb).is_round(false))
 }

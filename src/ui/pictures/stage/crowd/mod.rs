@@ -183,12 +183,12 @@ impl Component for Crowd {
         let (headline, curve) = scene::view(&ctx.props().run);
         html! {
             <div class="pg-stage crowd" data-over={is_over.then_some("")}>
-                { self.view_verbs(ctx) }
+                if ctx.props().run.trimming.is_none() { { self.view_verbs(ctx) } }
                 <div class="crowd-scene">
                     { headline }
                     <div class="crowd-body">
                         { self.view_surface(ctx, world) }
-                        { self.view_tools(ctx) }
+                        if ctx.props().run.trimming.is_none() { { self.view_tools(ctx) } }
                         if let Some(first) = self.table { { table::view(ctx, world, first) } }
                     </div>
                     { curve }

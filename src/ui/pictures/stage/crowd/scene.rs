@@ -15,11 +15,15 @@ const PLOTS: [(&str, f32, f32); 2] = [("crowd-beside", 190.0, 200.0), ("crowd-be
 pub(super) fn view(run: &Run) -> (Html, Html) {
     let timeline = run.timeline();
     let world = timeline.clock().world();
-    if !world.algorithm().staging(world.nodes(), world.params()).has_headline {
+    if !run.staging().has_headline {
         return Default::default();
     }
 
     let scene = world.algorithm().scene(world, &timeline.record().trace, timeline.now_us());
+    let scene = match &run.trimming {
+        Some(trimming) => trimming.scene(scene, world),
+        None => scene,
+    };
     let headline = scene.headline.filter(|_| !run.hides_headline);
     let is_harm = headline.as_ref().is_some_and(|headline| headline.is_harm);
     let class = if is_harm { "headline headline-harm" } else { "headline" };

@@ -43,8 +43,8 @@ pub fn scene(cluster: &Cluster<'_, Oral>) -> Scene {
                 from != COMMANDER && heard.is_some_and(|said| is_lie(cluster, from, path, said));
             piece.under(match from {
                 COMMANDER => "direct".to_owned(),
-                _ if is_false => format!("lie via {from}"),
-                _ => format!("via {from}"),
+                _ if is_false => format!("lie via {}", cluster.names().short(from)),
+                _ => format!("via {}", cluster.names().short(from)),
             })
         });
         let slots = Slots::default().pieces(Vec::from_iter(said));
@@ -161,7 +161,7 @@ fn buttons(cluster: &Cluster<'_, Oral>) -> Vec<Knob> {
             COMMANDER => "Commander".to_owned(),
             _ => format!("Lieutenant {traitor}"),
         };
-        let label = format!("{who} lies to {victim}");
+        let label = format!("{who} lies to {}", cluster.names().short(victim));
         Knob::Press(asking(label, traitor, "tell").numbers([victim.0.into()]))
     };
     pairs.take(BUTTONS_MAX).map(button).collect()

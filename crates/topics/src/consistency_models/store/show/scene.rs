@@ -270,9 +270,9 @@ fn buttons(cluster: &Cluster<'_, Store>, calls: &[Call]) -> Vec<Knob> {
         }
         presses.push(asking(format!("{name} reads x"), client, "read"));
         if has_sessions {
-            let other = i64::from(session.replica.0 == 0);
-            presses
-                .push(asking(format!("{name} moves to {other}"), client, "move").numbers([other]));
+            let other = NodeId((session.replica.0 == 0).into());
+            let label = format!("{name} moves to {}", cluster.names().short(other));
+            presses.push(asking(label, client, "move").numbers([other.0.into()]));
         }
     }
 

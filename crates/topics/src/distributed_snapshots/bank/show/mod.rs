@@ -157,7 +157,7 @@ fn snapshot(cluster: &Cluster<'_, Bank>, number: u32) -> Ledger {
     .columns(
         ["now".to_owned(), "recorded".to_owned()]
             .into_iter()
-            .chain(cluster.ids().map(|from| format!("from {from}"))),
+            .chain(cluster.ids().map(|from| format!("from {}", cluster.names().short(from)))),
     )
     .rows(cluster.ids().map(row))
     .rows([sums])

@@ -159,7 +159,8 @@ fn sheet(cluster: &Cluster<'_, Bank>, cut: &Cut) -> Sheet {
             .zip(part.iter().flat_map(|part| &part.channels))
             .filter(|(_, channel)| channel.amount > 0);
         found.map(move |(from, channel): (u16, _)| {
-            (format!("in flight, {from} to {node}"), Some(channel.amount))
+            let [from, to] = [NodeId(from), *node].map(|end| cluster.names().short(end));
+            (format!("in flight, {from} to {to}"), Some(channel.amount))
         })
     });
     let rows = Vec::from_iter(accounts.chain(channels));

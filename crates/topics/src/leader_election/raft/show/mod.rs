@@ -108,7 +108,7 @@ impl Observe for Raft {
             seen.changed(|disk, _| (disk.current_term, disk.voted_for)).and_then(|(_, vote)| vote);
         EventMark::either(
             committed.map(|index| format!("commit {index}")),
-            vote.map(|node| format!("vote for {node}")),
+            vote.map(|node| format!("vote for {}", seen.names().short(node))),
         )
     }
     const PLAIN_NAMES: &'static [PlainName] = &[

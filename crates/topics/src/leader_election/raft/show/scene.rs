@@ -5,7 +5,7 @@ use crate::common::reach::can_ask;
 use crate::common::rounds::without_quorum;
 use crate::common::scene::{
     asking, crashing, dress_messages, dress_nodes, firing, meaning, put_some, single, tally,
-    time_left,
+    time_left, whose,
 };
 use crate::common::text::whole_ms;
 use crate::leader_election::raft::log::{Entry, Index, Term};
@@ -322,8 +322,9 @@ fn votes(
     voters.sort();
 
     let vote = |voter: NodeId| {
-        let whose = if voter == node { "own".to_owned() } else { format!("from {voter}") };
-        Piece::new(voter.0, "✓", Tone::Candidate).under(whose).filled_if(is_fair(voter), Fill::Harm)
+        Piece::new(voter.0, "✓", Tone::Candidate)
+            .under(whose(voter, node, cluster.names()))
+            .filled_if(is_fair(voter), Fill::Harm)
     };
     Some(tally(voters.into_iter().map(vote), cluster.nodes(), needs, "votes").is_round(false))
 }

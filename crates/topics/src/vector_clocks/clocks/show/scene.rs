@@ -239,7 +239,8 @@ fn button(cluster: &Cluster<'_, Clocks>, node: NodeId) -> Knob {
         return Knob::Press(asking(format!("Event at node {node}"), node, "event"));
     }
     let next = (node.0 + 1) % cluster.nodes();
-    Knob::Press(asking(format!("{node} sends to {next}"), node, "send").numbers([next.into()]))
+    let [from, to] = [node, NodeId(next)].map(|end| cluster.names().short(end));
+    Knob::Press(asking(format!("{from} sends to {to}"), node, "send").numbers([next.into()]))
 }
 
 /// Let go on its own lane, it makes an event. On another, it sends a message.
