@@ -1,20 +1,22 @@
-// Shows an author each frame of a lesson beside its sentence, as a laptop has them: the passages, the tour, and the questions. It uses
+// Shows an author each frame of a lesson beside its sentence: the passages and questions on a laptop, and the story on a phone. It uses
 // the site in dist/, or in FAULTLINE_DIST, and the browser that `scripts/test e2e` installs:
 //
 //   node scripts/frames.mjs LESSON [FRAME…]
 //
-// It writes target/frames/LESSON/index.html. FRAME keeps only the frames whose names begin with it, such as `tour`.
+// It writes target/frames/LESSON/index.html. FRAME keeps only the frames whose names begin with it, such as `story`.
 
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { readerTest } from '../tests/e2e/harness.mjs';
 import { openLesson } from '../tests/e2e/lesson.mjs';
+import { eachStep } from '../tests/e2e/stories.mjs';
 
 /** @typedef {Parameters<typeof openLesson>[0]} Page */
 /** @typedef {(name: string) => Promise<void>} Shoot */
 
 const WINDOW = { width: 1366, height: 700 };
+const PHONE = { width: 390, height: 664 };
 /** Where a passage begins while it is read, as a share of the window's height. */
 const READING_SHARE = 0.25;
 /** The page waits less than this for scrolling to rest. */
@@ -72,21 +74,16 @@ async function showQuestions(page, shoot) {
 }
 
 /** @type {(page: Page, shoot: Shoot) => Promise<void>} */
-async function showTour(page, shoot) {
-  const start = page.locator('.lesson-tour .btn');
-  if (!isWanted('tour') || (await start.count()) === 0) return;
+async function showStory(page, shoot) {
+  const start = page.locator('.lesson-tour .btn[href$="#story"]');
+  if (!isWanted('story') || (await start.count()) === 0) return;
 
   await start.click();
-  await page.locator('#tour-next').waitFor();
-  const next = page.locator('button#tour-next:not([aria-disabled])');
-  for (let station = 1; ; station += 1) {
-    await shoot(`tour-${station}`);
-    if ((await next.count()) === 0) return;
-    await next.click();
-  }
+  await page.setViewportSize(PHONE);
+  await eachStep(page, () => shoot('story'));
 }
 
-// With reduced motion, the tour jumps to its stations.
+// With reduced motion, a story jumps to the end of each step.
 readerTest(`the frames of ${lesson}`, { viewport: WINDOW, reducedMotion: 'reduce' }, async (/** @type {Page} */ page) => {
   rmSync(folder, { recursive: true, force: true });
   mkdirSync(folder, { recursive: true });
@@ -104,7 +101,7 @@ readerTest(`the frames of ${lesson}`, { viewport: WINDOW, reducedMotion: 'reduce
   await openLesson(page, '', `lessons/${lesson}/`);
   await showPassages(page, shoot);
   await showQuestions(page, shoot);
-  await showTour(page, shoot);
+  await showStory(page, shoot);
 
   const sheet = join(folder, 'index.html');
   writeFileSync(sheet, `<!doctype html><meta charset="utf-8"><title>${lesson}</title>${figures.join('\n')}`);

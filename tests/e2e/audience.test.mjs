@@ -70,7 +70,7 @@ readerTest.slow('a worksheet has the drawings’ values, and blank bets', async 
   assert.equal(new Set(signs).size, 1);
 });
 
-readerTest.slow('a clicker alone leads through the tour, past the bet, and to the second experiment', { reducedMotion: 'reduce' }, async (page) => {
+readerTest.slow('a clicker alone leads through the story, past the bet, and to the second experiment', { reducedMotion: 'reduce' }, async (page) => {
   await openLesson(page, '?present', CAP);
   const clickUntil = (what, isDone) => withFramesHeld(page, () =>
     playFramesUntil(page, what, async () => {
@@ -92,7 +92,7 @@ readerTest.slow('a clicker alone leads through the tour, past the bet, and to th
   assert.equal(await listed.nth(1).getAttribute('aria-current'), 'true');
   await listed.first().click();
   await page.keyboard.press('PageUp');
-  await control(page, 'Take over').waitFor();
+  await control(page, 'Leave').waitFor();
 });
 
 readerTest.slow('in forced colors, a link has the color of text', { forcedColors: 'active', colorScheme: 'dark' }, async (page) => {

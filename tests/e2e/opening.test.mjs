@@ -16,17 +16,14 @@ const filled = (page) => page.locator('main .btn:visible').evaluateAll((buttons)
   return buttons.filter(isFilled).filter(isInView).map((button) => button.textContent.trim());
 });
 
-readerTest('one button leads: the tour, then its Next, and then Play', { viewport: LAPTOP, reducedMotion: 'reduce' }, async (page) => {
+readerTest('one button leads: the story, and after it Play', { viewport: LAPTOP, reducedMotion: 'reduce' }, async (page) => {
   await openLesson(page, '', TRANSACTIONS);
-  assert.deepEqual(await filled(page), ['Two-minute tour']);
+  assert.deepEqual(await filled(page), ['Play the story']);
   assert.equal(await control(page, 'Reset').count(), 0);
 
-  await page.getByRole('link', { name: 'Two-minute tour' }).press('Enter');
-  await control(page, 'Take over').waitFor();
-  assert.deepEqual(await filled(page), ['Next']);
-
-  await control(page, 'Take over').press('Enter');
-  await control(page, 'Reset').waitFor();
+  await page.getByRole('link', { name: 'Play the story' }).press('Enter');
+  await control(page, 'Leave').press('Enter');
+  await page.locator('#play').waitFor();
   assert.deepEqual(await filled(page), ['Play']);
 });
 

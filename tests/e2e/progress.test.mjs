@@ -33,14 +33,14 @@ const load = (page, text) => page.getByLabel('A file of progress').setInputFiles
 
 readerTest.slow('the home page begins with where to begin, and then with where to go on', async (page) => {
   await page.goto('');
-  await page.getByRole('link', { name: /^Start with/ }).waitFor();
+  await page.getByRole('link', { name: 'Play the first story' }).waitFor();
   assert.equal(await page.getByRole('link', { name: /^Go on/ }).count(), 0);
   await openLesson(page);
   await key(page, 'Step').click();
   await page.goto('');
   const on = page.getByRole('link', { name: 'Go on with Leader election' });
   await on.click();
-  await page.waitForURL(/lessons\/08-leader-election\/$/);
+  await page.waitForURL(/lessons\/08-leader-election\/#story$/);
 
   await openHome(page, { [NAME]: STORED });
   await on.click();

@@ -27,7 +27,7 @@ test('every link and every search result leads to a page and an anchor that exis
   const broken = [...links, ...records.map(({ address }) => ['', address])].filter(([from, to]) => {
     const { pathname, hash } = new URL(to, `http://host/${from}`);
     const target = html.get(pathname.replace(/\/$/, '/index.html').slice(1));
-    const needsNoAnchor = /^$|=|^#tour$/.test(hash);
+    const needsNoAnchor = /^$|=|^#story$/.test(hash);
     return !target || !(needsNoAnchor || target.includes(` id="${hash.slice(1)}"`));
   });
   assert.deepEqual(broken, []);

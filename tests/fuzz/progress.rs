@@ -12,6 +12,7 @@ fn corpus() -> Vec<String> {
         include_str!("../golden/progress-file-v1.json"),
         include_str!("../golden/progress-file-v1-puzzles.json"),
         include_str!("../golden/progress-file-v1-practice.json"),
+        include_str!("../golden/progress-file-v1-stories.json"),
     ];
     let by_hand = [
         r#"{"version":1,"reached":{"crash":true},"bets":{"crash":200,"two-leaders":0},"answers":{"two-of-five":255}}"#,
