@@ -105,7 +105,7 @@ pub fn alone(state: &Controller, panels: &PanelsProps) -> Html {
     match session.panels.picture() {
         None => {
             let stage = stage(told_run(state, true), session.view_state, &Callback::noop());
-            html! { <div class="story-stage" inert=true>{ stage }</div> }
+            html! { <div class="story-stage" data-eyes={session.run.handle().has_eyes().then_some("")} inert=true>{ stage }</div> }
         }
         Some(Tab::Timeline) => own_diagram(state, &Callback::noop()),
         Some(tab) => standing(state, tab, panels),
