@@ -19,8 +19,8 @@ mod program {
     use faultline::ui::pictures::stage::popover::{self, Menus};
     use faultline::ui::playground::panels::exports::{self, Exports};
     use faultline::ui::playground::panels::tools::{self, Tools};
-    use faultline::ui::playground::story;
     use faultline::ui::playground::transport::slide;
+    use faultline::ui::playground::{guides, story};
     use faultline::ui::widgets::on_demand::{Loader, Loading};
     use wasm_split_helpers::{SplitLoaderError, wasm_split};
 
@@ -36,6 +36,7 @@ mod program {
         exports: || Box::pin(async { exports().await.ok() }),
         moves: || Box::pin(async { moves().await.ok() }),
         menus: || Box::pin(async { menus().await.ok() }),
+        guides: || Box::pin(async { guides().await.ok() }),
         story: || Box::pin(async { story().await.ok() }),
         worker: || Box::pin(async { worker().await.ok() }),
         judge: || Box::pin(async { judge().await.ok() }),
@@ -78,6 +79,11 @@ mod program {
     #[wasm_split(menus, fallible)]
     fn menus() -> Loaded<&'static Menus> {
         Ok(&popover::TABLE)
+    }
+
+    #[wasm_split(guides, fallible)]
+    fn guides() -> Loaded<&'static guides::Guides> {
+        Ok(&guides::TABLE)
     }
 
     #[wasm_split(story, fallible)]

@@ -35,8 +35,8 @@ function watchTimers() {
     // Script that dispatches an event and calls this is ahead of Yew's microtask.
     await Promise.resolve();
     for (let yields = 0; pending.size > 0 && yields < YIELDS_MAX; yields += 1) await pending.values().next().value.promise;
-    // The first menu and a story wait for their code, and a reader for them.
-    for (let waits = 0; document.querySelector(':is(.menu, #playground) > .loading') && waits < MENU_WAITS_MAX; waits += 1) await new Promise((done) => setTimeout(done, 10));
+    // The first menu, a story, and a walkthrough wait for their code, and a reader for them.
+    for (let waits = 0; document.querySelector(':is(.menu, #playground, .pg-guides) > .loading') && waits < MENU_WAITS_MAX; waits += 1) await new Promise((done) => setTimeout(done, 10));
   };
 }
 

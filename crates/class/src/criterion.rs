@@ -161,7 +161,7 @@ impl Criterion {
         timeline.seek_at(run.moment.at).map_err(unplayable)?;
         let is_met = match self.objective() {
             Some(objective @ Objective::History(_)) => {
-                let copy = lines::parse(input).ok();
+                let copy = lines::parse(input).ok().map(Into::into);
                 let since_us = start.moment.at.time_us;
                 objective.standing_with(copy.as_ref(), &timeline, since_us).reached_us.is_some()
             }

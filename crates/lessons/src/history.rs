@@ -3,6 +3,7 @@
 
 use judge::{Budget, History, Model, Verdict, consistency};
 use serde::{Deserialize, Serialize};
+use std::rc::Rc;
 
 /// What an edited copy of the run's history must be.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
@@ -28,6 +29,34 @@ impl HistoryGoal {
         changes(copy, run).is_some_and(|changes| changes > 0 && changes <= self.changes_max)
             && self.refused.iter().all(|name| matches!(is(name), Some(Verdict::Violated(_))))
             && self.admitted.iter().all(|name| matches!(is(name), Some(Verdict::Satisfied(_))))
+    }
+}
+
+/// The reader's copy of a run's history. It brings the checker along, so that only a page which can
+/// make a copy downloads that.
+#[derive(Clone, Debug)]
+pub struct Edited {
+    /// The copy.
+    pub history: Rc<History>,
+    check: fn(&HistoryGoal, &History, &History) -> bool,
+}
+
+impl From<History> for Edited {
+    fn from(history: History) -> Self {
+        Edited { history: Rc::new(history), check: HistoryGoal::is_reached_by }
+    }
+}
+
+impl PartialEq for Edited {
+    fn eq(&self, other: &Self) -> bool {
+        self.history == other.history
+    }
+}
+
+impl Edited {
+    /// Whether it reaches a goal, as a copy of the history of this `run`.
+    pub fn reaches(&self, goal: &HistoryGoal, run: &History) -> bool {
+        (self.check)(goal, &self.history, run)
     }
 }
 

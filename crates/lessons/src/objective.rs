@@ -2,11 +2,10 @@
 
 use crate::coaching::{Coaching, Exclusion};
 use crate::goal::{Condition, Goal, Occurrence, occurrences};
-use crate::history::HistoryGoal;
+use crate::history::{Edited, HistoryGoal};
 use crate::{Experiment, SearchGoal};
 use engine::sim::sorted::sort_by_key;
 use engine::sim::{Params, Timeline};
-use judge::History;
 use scenario::search::{Report, Search};
 use serde::{Deserialize, Serialize};
 use topics::exhibited_history;
@@ -111,14 +110,14 @@ impl Objective {
     /// As [`standing`](Self::standing), for a reader who may have edited a copy of the run's history.
     pub fn standing_with(
         &self,
-        edited: Option<&History>,
+        edited: Option<&Edited>,
         timeline: &Timeline,
         since_us: u64,
     ) -> Standing {
         let (Objective::History(goal), Some(copy)) = (self, edited) else {
             return self.standing(timeline, since_us);
         };
-        let is_met = exhibited_history(timeline).is_some_and(|run| goal.is_reached_by(copy, &run));
+        let is_met = exhibited_history(timeline).is_some_and(|run| copy.reaches(goal, &run));
         Standing { reached_us: is_met.then(|| timeline.now_us()), ..Standing::default() }
     }
 

@@ -3,14 +3,14 @@
 
 use crate::controller::teach::Teaching;
 use engine::sim::{Conditions, Intervention, MessageId, NodeId, Scope};
-use judge::{History, Model};
+use judge::Model;
+use lessons::history::Edited;
 use scenario::Scenario;
 use scenario::compare::Difference;
 use scenario::compare::gesture::Gesture;
 use scenario::link::Source;
 use scenario::measure::Measure;
 use scenario::search::Search;
-use std::rc::Rc;
 
 /// A request from the reader.
 #[derive(Clone, PartialEq, Debug)]
@@ -142,7 +142,7 @@ pub enum Action {
     /// Play an experiment's solution.
     Solution(String),
     /// Switch to an edited copy of the run's history, or back to the original.
-    History(Option<Rc<History>>),
+    History(Option<Edited>),
     /// Place a bet, and bring up its experiment: the experiment's id and the index of the predicted answer.
     Bet(String, u8),
     /// Do the next thing for a presenter, by the clicker's forward button.

@@ -8,7 +8,7 @@ use crate::stage::trimming::Trimming;
 use engine::sim::scene::Staging;
 use engine::sim::timeline::Entry;
 use engine::sim::{CommandCall, Event, Intervention, MessageId, NodeId, Scope, Timeline};
-use judge::History;
+use lessons::history::Edited;
 use lessons::puzzle::Rules;
 use lessons::story::Part;
 use scenario::challenge::{Challenge, Extras};
@@ -33,7 +33,7 @@ pub struct Run {
     /// What the run started from, for titles, reset and sharing.
     pub scenario: Rc<Scenario>,
     /// The reader's copy of its history, if there is one.
-    pub edited: Option<Rc<History>>,
+    pub edited: Option<Edited>,
     /// The extras that came with a shared run.
     pub extras: Rc<Extras>,
     /// Where in its lesson it began.
@@ -85,7 +85,7 @@ impl Run {
         timeline: &Rc<RefCell<Timeline>>,
         scenario: &Rc<Scenario>,
         edits: u64,
-        edited: Option<Rc<History>>,
+        edited: Option<Edited>,
         extras: &Rc<Extras>,
     ) -> Self {
         let now_us = timeline.borrow().now_us();

@@ -12,6 +12,7 @@ use crate::ui::pictures::history;
 use crate::ui::pictures::stage::crowd;
 use crate::ui::pictures::stage::drawing::large::LargeDrawings;
 use crate::ui::pictures::stage::popover::{self, MENUS, Menus};
+use crate::ui::playground::guides::{self, GUIDES, Guides};
 use crate::ui::playground::panels::exports::{self, EXPORTS, Exports};
 use crate::ui::playground::panels::tools::{self, TOOLS, Tools};
 use crate::ui::playground::story::{self, STORY};
@@ -53,6 +54,7 @@ pub fn install_drawers(topic: &Topic) {
     EXPORTS.set(OnDemand::Loaded(&exports::TABLE));
     MOVES.set(OnDemand::Loaded(&slide::TABLE));
     MENUS.set(OnDemand::Loaded(&popover::TABLE));
+    GUIDES.set(OnDemand::Loaded(&guides::TABLE));
     STORY.set(OnDemand::Loaded(&story::TABLE));
     DIAGRAM.set(OnDemand::Loaded(&PAINTER));
     crowd::Renderer::of(topic).install();
@@ -81,6 +83,8 @@ pub struct Parts {
     pub moves: Loader<&'static slide::Table>,
     /// The menus of the stage.
     pub menus: Loader<&'static Menus>,
+    /// A walkthrough's strip, a node's view, and the words of a comparison.
+    pub guides: Loader<&'static Guides>,
     /// A lesson's story.
     pub story: Loader<&'static story::Table>,
     /// The worker's entry point.
@@ -113,6 +117,7 @@ pub fn start(parts: &'static Parts) {
     EXPORTS.set(OnDemand::Remote(parts.exports));
     MOVES.set(OnDemand::Remote(parts.moves));
     MENUS.set(OnDemand::Remote(parts.menus));
+    GUIDES.set(OnDemand::Remote(parts.guides));
     STORY.set(OnDemand::Remote(parts.story));
     DIAGRAM.set(OnDemand::Remote(parts.diagram));
     DRAWERS.set(OnDemand::Remote(parts.drawers));

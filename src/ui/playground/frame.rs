@@ -2,13 +2,14 @@
 
 use super::banner::{self, BannerProps};
 use super::caption::{self, CaptionStripProps};
+use super::guides::{self, GUIDES};
 use super::panels::{PanelsProps, settings};
 use super::promise::is_alarming;
 use super::start::HiddenBody;
 use super::story::STORY;
 use super::transport;
 use super::wires::Wires;
-use super::{Host, calm, local_view, offer, picture, split_view, tabs, task, title, walkthrough};
+use super::{Host, calm, offer, picture, split_view, tabs, task, title};
 use crate::lessons::mention::Roster;
 use crate::ui::widgets::flag::flag;
 use crate::ui::widgets::markup::emits;
@@ -160,12 +161,12 @@ fn run(state: &Controller, split: Option<SplitView>, wires: &Wires, host: Option
         };
         return Parts { html, ..Parts::default() };
     }
+    let guides = GUIDES.get().loaded();
+    let missing = || guides::stand_in(&wires.on_loaded);
     if let Some(seen) = state.session().local_view() {
         let notice = state.notice().map(|words| notice(words, &wires.act));
-        return Parts {
-            html: local_view::view(state, seen, notice, &wires.act),
-            ..Parts::default()
-        };
+        let html = guides.map(|guides| (guides.local_view)(state, seen, notice, &wires.act));
+        return Parts { html: html.unwrap_or_else(missing), ..Parts::default() };
     }
     let (run, view_state, act) =
         (state.session().run.handle(), state.session().view_state, &wires.act);
@@ -177,7 +178,10 @@ fn run(state: &Controller, split: Option<SplitView>, wires: &Wires, host: Option
         there.hides_headline = state.hides_headline();
         picture::stage(there, split.look_of_other(view_state), &wires.on_other)
     });
-    let walkthrough = walkthrough::view(state, act);
+    let walkthrough = match guides {
+        Some(guides) => (guides.walkthrough)(state, act),
+        None => state.session().walkthrough().map(|_| missing()),
+    };
     let caption =
         walkthrough.is_none().then(|| keyed("caption", caption_props(state), caption::strip));
 
@@ -188,7 +192,10 @@ fn run(state: &Controller, split: Option<SplitView>, wires: &Wires, host: Option
     let mut words = Vec::new();
     let mut evidence = None;
     if let Some(split) = &split {
-        words.push(split_view::words(state, split, caption, act));
+        words.extend(match guides {
+            Some(guides) => Some((guides.pair)(state, split, caption, act)),
+            None => walkthrough.is_none().then(missing),
+        });
     } else {
         let own = host.and_then(|host| host.below).filter(|_| !state.session().panels.is_lab);
         let below = own.map(|draw| draw(&run)).or_else(|| picture::below(state, &panels));

@@ -14,6 +14,7 @@ mod finish;
 mod focus;
 mod following;
 mod frame;
+pub mod guides;
 mod help;
 mod keys;
 mod local_view;
@@ -208,7 +209,8 @@ impl Component for Playground {
             controller.arrange(!controller.has_text() || page::has_lab(), page::first_sheet());
             questions::show(lesson, controller.progress());
         }
-        let wires = Wires { on_other: act.reform(|action| Action::OnOther(Box::new(action))), act };
+        let on_other = act.reform(|action| Action::OnOther(Box::new(action)));
+        let wires = Wires { on_other, on_loaded: ctx.link().callback(|()| Input::Loaded), act };
         let mut playground = Playground {
             controller,
             wires,
@@ -319,6 +321,10 @@ impl Component for Playground {
         mark_root(controller, first);
         if controller.is_in_story() && story::STORY.get().loaded().is_none() {
             return ctx.link().send_future_batch(once_story_is_loaded());
+        }
+        // The focus and the run wait for what they belong to.
+        if guides::are_missing(controller) {
+            return;
         }
         chips::place();
         chips::pin(controller, &self.wires.act);

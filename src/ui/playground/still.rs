@@ -80,7 +80,7 @@ fn panel(state: &Controller, tab: Tab) -> (Html, f32) {
         return (within((WIDTH, height), picture::own_diagram(state, &act)), height);
     }
 
-    let wires = Wires { act, on_other: Callback::noop() };
+    let wires = Wires { act, on_other: Callback::noop(), on_loaded: Callback::noop() };
     let content = panels::content(tab, &frame::panels(state, None, &wires));
     let exhibit = exhibit(state, tab);
     // Cells would grow into any height that they are given.

@@ -9,4 +9,6 @@ pub struct Wires {
     pub act: Callback<Action>,
     /// From the other run of a comparison.
     pub on_other: Callback<Action>,
+    /// Hears that a part of the program has arrived, which the playground then draws.
+    pub on_loaded: Callback<()>,
 }

@@ -11,7 +11,7 @@ use crate::stage::trimming::Trimming;
 use engine::check::explorer::replay::PACE_US;
 use engine::sim::timeline::Entry;
 use engine::sim::{Error, Exhibit, Intervention, Position, Timeline};
-use judge::History;
+use lessons::history::Edited;
 use lessons::puzzle::Rules;
 use lessons::views::Views;
 use lessons::{LessonData, ScenarioData};
@@ -47,7 +47,7 @@ pub struct OpenRun {
     /// A revision counter, so that handles to the run can detect changes.
     pub edits: u64,
     /// The reader's copy of its history.
-    pub edited: Option<Rc<History>>,
+    pub edited: Option<Edited>,
     /// The extras that came with a shared run.
     pub extras: Rc<Extras>,
     /// The caption of the present moment.
@@ -261,7 +261,7 @@ impl OpenRun {
     }
 
     /// Switches to the reader's copy of its history, or back to the original.
-    pub(super) fn edit_history(&mut self, history: Option<Rc<History>>) {
+    pub(super) fn edit_history(&mut self, history: Option<Edited>) {
         self.edits += 1;
         self.edited = history;
     }

@@ -42,7 +42,7 @@ struct Row {
 
 #[rustfmt::skip]
 fn row(runs: Runs) -> Row {
-    const PANELS: Parts = &["drawers", "diagram", "tools", "exports", "moves", "menus", "worker", "judge"];
+    const PANELS: Parts = &["drawers", "diagram", "tools", "exports", "moves", "menus", "guides", "worker", "judge"];
     const CHECKLIST: Parts = &["checklist", CATALOG, SHEET];
     const GRADING: Parts = &["intake", "workbench", "checker", "exercises", CATALOG, TOPICS, "all-topics"];
     const CHECKER: Parts = &["checker"];

@@ -48,7 +48,7 @@ pub fn of(state: &Controller, offer: &Offer, criterion: &Criterion) -> Option<(S
         let Task::Search(search) = &asked.task else { return None };
         Some((link::encode(asked.began.as_ref()?).ok()?, search.to_text()))
     } else if wanted.history.is_some() {
-        shared(lines::print(run.edited.as_ref()?))
+        shared(lines::print(&run.edited.as_ref()?.history))
     } else {
         is_met().then(String::new).and_then(shared)
     }

@@ -121,7 +121,7 @@ fn cells(exhibit: Exhibit, _: &Around<'_>) -> Html {
 
 fn history(exhibit: Exhibit, around: &Around<'_>) -> Html {
     let Exhibit::History(view) = exhibit else { return Html::default() };
-    let copy = &around.run.edited;
+    let copy = around.run.edited.as_ref().map(|copy| Rc::clone(&copy.history));
     let history = copy.clone().unwrap_or_else(|| Rc::new(for_judge(&view.history)));
     html! { <HistoryPanel {history} is_copy={copy.is_some()} caption={view.caption} explains={around.view_state.model} act={Some(around.act.clone())}/> }
 }

@@ -18,6 +18,7 @@ mod toolbar;
 
 pub use source::{TABLE, page_props};
 
+use crate::lessons::history::Edited;
 use crate::topics::Workload;
 use crate::ui::browser::{files, page, renewal, worker};
 use crate::ui::widgets::markup::{self, alert, note};
@@ -26,7 +27,7 @@ use axis::Axis;
 use case::{Case, Finding};
 use edit::{Edit, Handle};
 use gloo::events::{EventListener, EventListenerOptions};
-use judge::format::{Format, ParseError};
+use judge::format::Format;
 use judge::{Budget, History, Model, Operation, consistency};
 use presenter::action::Action;
 use presenter::run::Run;
@@ -47,7 +48,7 @@ const NOT_LOADED: &str = "The judge could not be loaded. Check the connection an
 pub struct Table {
     start: fn(),
     check: fn(&mut Case),
-    parse: fn(&str) -> Result<History, ParseError>,
+    read_copy: fn(&str) -> Option<Edited>,
     save: fn(&Run, Workload, Format) -> Result<(), String>,
     run: fn(&mut HistoryPanel, &Context<HistoryPanel>, Command),
     toolbar: fn(&HistoryPanel, &Context<HistoryPanel>) -> Html,
@@ -80,7 +81,7 @@ pub async fn save(run: &Run, workload: Workload, format: Format) -> Result<(), S
 pub fn show_as_copy(text: String, act: Callback<Action>) {
     wasm_bindgen_futures::spawn_local(async move {
         act.emit(match on_demand::load(&JUDGE).await {
-            Some(table) => Action::History((table.parse)(&text).ok().map(Rc::new)),
+            Some(table) => Action::History((table.read_copy)(&text)),
             None => Action::Notice(Some(NOT_LOADED.to_owned())),
         });
     });
@@ -387,7 +388,7 @@ impl HistoryPanel {
     /// Gives the playground the reader's copy, which may reach the goal of an experiment.
     fn hand_over(&self, ctx: &Context<Self>) {
         if let (Some(act), None) = (&ctx.props().act, &self.source.file) {
-            act.emit(Action::History(Some(Rc::new(self.case.history.clone()))));
+            act.emit(Action::History(Some(self.case.history.clone().into())));
         }
     }
 

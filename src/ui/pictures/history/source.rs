@@ -35,7 +35,7 @@ const INITIAL: &str = "initial value";
 pub static TABLE: Table = Table {
     start,
     check,
-    parse: lines::parse,
+    read_copy: |text| Some(lines::parse(text).ok()?.into()),
     save: |run, workload, format| save(&workload.history(&run.timeline())?, format),
     run,
     toolbar: toolbar::view,

@@ -100,7 +100,7 @@ pub(super) fn objectives(lesson: &LessonData, views: &Views) -> Vec<Rc<Objective
 
 /// Where the open run stands with an objective.
 pub fn standing(objective: &Objective, run: &OpenRun) -> Standing {
-    objective.standing_with(run.edited.as_deref(), &run.timeline.borrow(), run.opened_us())
+    objective.standing_with(run.edited.as_ref(), &run.timeline.borrow(), run.opened_us())
 }
 
 impl Attempt {

@@ -71,7 +71,7 @@ impl Controller {
             speed: SPEEDS.get(usize::from(session.view_state.speed)).map(|speed| speed.2.into()),
             search: session.explore.search.to_text(),
             searched: has_result.then(|| Rc::clone(&session.explore)),
-            history: run.edited.as_deref().map(lines::print),
+            history: run.edited.as_ref().map(|copy| lines::print(&copy.history)),
             typed_note: session.teach.note.clone(),
             name: run.source.name.clone(),
             title: run.title.to_string(),
