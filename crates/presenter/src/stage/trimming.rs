@@ -11,6 +11,8 @@ pub struct Trimming {
     pub trim: Trim,
     /// The node whose knowledge is all that it shows.
     pub eyes: Option<NodeId>,
+    /// When the step begins, in virtual microseconds. Earlier losses have no cross.
+    pub from_us: u64,
 }
 
 impl Trimming {

@@ -37,6 +37,11 @@ impl Reader<'_> {
         for mut fields in tables {
             let to = fields.take("to").map_or(Ok(below), |id| position(&id, "step", &self.ids))?;
             let hand = match fields.take("on") {
+                Some(on) if !step.table.is_empty() => {
+                    return Err(
+                        on.mistake("a table takes the picture's place, so nothing can be marked.")
+                    );
+                }
                 Some(on) => {
                     let verb = short(&fields.need("verb", "\"Crash\"")?, SLIDER_CHARS_MAX)?;
                     Some((self.target(on, script, run)?, verb))

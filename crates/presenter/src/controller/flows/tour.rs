@@ -51,7 +51,7 @@ impl Controller {
         session.view_state.selected = station.node.map(|node| Selected::Node(NodeId(node)));
         session.run.trimming = self.views.story.steps.get(index).map(|step| {
             let trim = self.views.story.pictures[step.picture].clone();
-            Rc::new(Trimming { trim, eyes: step.eyes })
+            Rc::new(Trimming { trim, eyes: step.eyes, from_us: station.from_us })
         });
         session.player.stop();
         if plays {

@@ -79,7 +79,9 @@ pub(super) fn paint_losses(
         let cause = Cause::of(event, flight, timeline)?;
         tolls.iter().position(|toll| toll.cause == cause)
     };
-    let recent = || trace.events().rev().map(|event| &**event);
+    let from_us = key.run.trimming.as_ref().map_or(0, |trimming| trimming.from_us);
+    let recent =
+        || trace.events().rev().map(|event| &**event).take_while(|event| event.time_us >= from_us);
     let dropped = recent().take(DROPPED_EVENTS).filter(|event| event.by_hand);
     let lost = recent().take(LOST_EVENTS).filter(|event| !event.by_hand);
 

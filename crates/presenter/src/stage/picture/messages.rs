@@ -13,6 +13,7 @@ use crate::stage::row;
 use crate::tone::tone_name;
 use engine::sim::scene::{Look, Scene, Symbol};
 use engine::sim::{Flight, Items, MessageId, Status, Tone, World};
+use lessons::story::Part;
 use lessons::typeset::text_width;
 use std::borrow::Cow;
 use std::rc::Rc;
@@ -286,7 +287,8 @@ pub(super) fn mark(
     let usual = names.within(&algorithm.label(payload));
     let own = key.run.trimming.as_ref().and_then(|trimming| trimming.message(flight, world));
     let own = own.map(|(label, _)| label).filter(|label| *label != usual);
-    let mut items = if own.is_some() { Vec::new() } else { algorithm.carries(payload) };
+    let has_items = own.is_none() && key.run.draws(Part::Seats);
+    let mut items = if has_items { algorithm.carries(payload) } else { Vec::new() };
     let label = shortened(&own.unwrap_or(usual), text, 16.0 * text);
     // A label of several words has made its point, and a blank token makes none.
     items.retain(|items| {

@@ -2,6 +2,7 @@
 
 use super::piece::{self, Form};
 use super::{LINE, Pen, TEXT, described, handle, label, label_from, traffic};
+use crate::lessons::story::Part;
 use crate::lessons::typeset::text_width;
 use crate::sim::scene::{Bin, Bins, Fill};
 use crate::ui::pictures::stage::figure;
@@ -32,7 +33,10 @@ pub fn draw(bins: &Bins, area: Area, pen: &Pen<'_>) -> Html {
     let names = pen.picture.key.arranged.names;
     let pitch = (area.width() / bins.bins.len().max(1) as f32).min(124.0);
     let left = area.middle().x - pitch * bins.bins.len() as f32 / 2.0;
-    let (width, floor) = (pitch - (pitch * 0.12).max(2.0), area.bottom - BUTTON - NODE - 8.0);
+    let run = &pen.picture.key.run;
+    let has_buttons = run.trimming.is_none();
+    let foot = if has_buttons { BUTTON + NODE } else { NODE };
+    let (width, floor) = (pitch - (pitch * 0.12).max(2.0), area.bottom - foot - 8.0);
     let is_narrow = area.width() < 260.0 && !bins.label.is_empty();
     let top = area.top + if is_narrow { HEAD + LINE + 2.0 } else { HEAD + 4.0 };
     let height = floor - top - LINE;
@@ -68,12 +72,13 @@ pub fn draw(bins: &Bins, area: Area, pen: &Pen<'_>) -> Html {
                 { rounded("bin-ground", Area { top, bottom: floor, ..body }.sides(), 5.0) }
                 { label(Point::new(x(column), floor - heap - LINE / 2.0 - 2.0), pitch, &held.to_string()) }
                 { handle::node(bin.node, body, Some(tone_name(bin.tone)), label(body.middle(), pitch, &name), pen) }
-                if let Some(press) = &bin.press { { handle::button(press, button, button_face(bin, button), bin.is_spare, pen) } }
+                if let Some(press) = bin.press.as_ref().filter(|_| has_buttons) { { handle::button(press, button, button_face(bin, button), bin.is_spare, pen) } }
                 if pen.click_target == Some(ClickTarget::Bin(bin.node)) { { figure::target_marker(button, BUTTON / 2.0) } }
             </g>
         }
     });
-    let manager = bins.manager.map(|node| (node, names.title(node)));
+    let manager = bins.manager.filter(|_| run.draws(Part::Roles));
+    let manager = manager.map(|node| (node, names.title(node)));
     let taken = manager.as_ref().map_or(0.0, |(_, name)| text_width(name, TEXT) + 18.0);
     let manager = manager.map(|(node, name)| {
         let body = Area {

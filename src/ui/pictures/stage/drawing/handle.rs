@@ -75,7 +75,8 @@ pub fn grip(
     locate: &dyn Fn(f64) -> Point,
     pen: &Pen<'_>,
 ) -> Html {
-    let Some(tell) = &pen.tell else { return Html::default() };
+    let tell = pen.tell.as_ref().filter(|_| pen.picture.key.run.trimming.is_none());
+    let Some(tell) = tell else { return Html::default() };
     let places = grip.stops.iter().map(|stop| locate(stop.place).plus(pen.origin.x, pen.origin.y));
     let fresh = Held { grip: grip.clone(), places: places.collect(), is_dragged: false };
     let held = pen.held.filter(|held| held.grip.label == grip.label).unwrap_or(&fresh).clone();
