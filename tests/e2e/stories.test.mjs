@@ -99,7 +99,7 @@ readerTest('a reload keeps the step, and Leave and the browser’s Back return t
 readerTest('free play goes on with the story’s run, which the address then holds', STILL, async (page) => {
   await openStory(page);
   await playToEnd(page);
-  await control(page, 'Play with this run').click();
+  await control(page, 'Free play').click();
   await page.locator('.node[aria-label^="Tokyo"]').waitFor();
   assert.equal(await page.locator('.cut').count(), 1);
   await eventually('the address has the run', async () => (await hash(page)).startsWith('#s='));

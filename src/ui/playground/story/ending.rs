@@ -30,7 +30,7 @@ pub fn view(state: &Controller, act: &Callback<Action>) -> Html {
         <>
             { for onward }
             { for text.map(|class| button(class, "Read the lesson", Walking::Close)) }
-            { button("btn", "Play with this run", Walking::Leave) }
+            { button("btn", "Free play", Walking::Leave) }
         </>
     }
 }

@@ -70,10 +70,12 @@ fn view(state: &Controller, shown: &StoryStep<'_>, wires: &Wires) -> Html {
 fn head(state: &Controller, shown: &StoryStep<'_>, act: &Callback<Action>) -> Html {
     let lesson = state.lesson();
     let title = path::stop_in(&lesson.slug).map_or(lesson.title.clone(), path::Stop::heading);
-    let length = state.views().story.length();
-    let mark = |index| html! { <i data-on={(index <= shown.number).then_some("")}/> };
-    let progress = format!("Step {} of {length}", length.min(shown.number + 1));
-    let is_first = state.trail().text().is_empty();
+    // A detour adds marks, so that every step fills one.
+    let taken = state.trail().text().len();
+    let length = taken + state.views().story.length().saturating_sub(shown.number).max(1);
+    let mark = |index| html! { <i data-on={(index <= taken).then_some("")}/> };
+    let progress = format!("Step {} of {length}", taken + 1);
+    let is_first = taken == 0;
 
     html! {
         <header class="story-head">
