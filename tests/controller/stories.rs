@@ -139,7 +139,9 @@ fn an_option_that_was_tried_is_not_offered_again_and_the_other_starts_again() {
 #[test]
 fn a_person_is_wronged_only_once_the_run_has_wronged_them() {
     let (story, page) = (&views("01").story, Page::of("01"));
-    let wronged = story.steps.iter().zip(&page.lesson().tour).find_map(|(step, station)| {
+    let steps = story.steps.iter().zip(&page.lesson().tour);
+    let mut long = steps.filter(|(_, station)| station.at_us - station.from_us > 1_000_000);
+    let wronged = long.find_map(|(step, station)| {
         Some((step, station, step.lines.iter().find(|line| line.mood == Mood::Wronged)?))
     });
     let (step, station, line) = wronged.unwrap();

@@ -205,7 +205,7 @@ impl Reader<'_> {
     }
 }
 
-/// When a step ends: after so long, or once these conditions have come true in their order.
+/// When a step ends: after a duration, or once these conditions have come true in their order.
 fn end_us(until: Value<'_>, from_us: u64, run: &mut Timeline) -> Result<u64, Mistake> {
     if let Some(length_us) = until.as_text().and_then(duration_us) {
         return Ok(from_us.saturating_add(length_us));

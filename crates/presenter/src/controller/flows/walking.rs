@@ -68,7 +68,7 @@ impl Controller {
         self.take_over()
     }
 
-    /// A tour that is left at its end begins anew next time.
+    /// A tour that is left at its end begins again next time.
     pub(super) fn note_leaving(&mut self) {
         if !self.can_go_on() {
             (self.last_station, self.trail) = Default::default();
