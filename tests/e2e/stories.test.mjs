@@ -31,7 +31,7 @@ readerTest.release('the home page opens the first story, which ends in the next,
   await assertAccessible(page, '#playground');
   assert.equal(await page.locator(':is(a, button):visible').count(), 3, 'Back, Leave, and one way on');
 
-  await take(page, page.locator('.story-verb'));
+  await take(page, page.locator('.story-verb-words'));
   assert.match(await sentence(page), /partition/);
   await playToEnd(page);
   await story(page).getByRole('link', { name: 'Next story' }).tap();
@@ -60,9 +60,9 @@ readerTest('a line across the link cuts it, and one beside it does nothing', LOW
   };
 
   await draw(ring.x - 30, ring.y - 90, ring.y - 30);
-  assert.equal(await page.locator('.cut').count(), 0);
+  assert.equal(await page.locator('#playground .cut').count(), 0);
   await draw(ring.x - 30, ring.y - 90, ring.y + 120);
-  await page.locator('.cut').waitFor({ state: 'attached' });
+  await page.locator('#playground .cut').waitFor({ state: 'attached' });
 });
 
 readerTest('a step plays before it says how it ended, and its person reacts', async (page) => {
@@ -101,7 +101,7 @@ readerTest('free play goes on with the story’s run, which the address then hol
   await playToEnd(page);
   await control(page, 'Free play').click();
   await page.locator('.node[aria-label^="Tokyo"]').waitFor();
-  assert.equal(await page.locator('.cut').count(), 1);
+  assert.equal(await page.locator('#playground .cut').count(), 1);
   await eventually('the address has the run', async () => (await hash(page)).startsWith('#s='));
 });
 
