@@ -8,6 +8,7 @@ use faultline::lessons::path::FALLACIES;
 use faultline::lessons::source::length::plain;
 use faultline::lessons::source::mistake::Mistakes;
 use faultline::lessons::source::puzzle::{self, pars};
+use faultline::lessons::source::story::Written;
 use faultline::lessons::source::tries::{self, Row};
 use faultline::lessons::source::views::read_views;
 use faultline::lessons::source::{Block, folders, inner_folders, read_shaped};
@@ -46,7 +47,7 @@ pub struct Printed {
     pub revisions: Vec<Objective>,
 }
 
-type Read = (LessonData, Views, Vec<Offer>, Vec<Printed>, Vec<Row>);
+type Read = (LessonData, Views, Vec<Offer>, Vec<Printed>, Vec<Row>, Option<Written>);
 
 static LESSONS: LazyLock<BTreeMap<String, OnceLock<Read>>> = LazyLock::new(|| {
     let slugs =
@@ -92,7 +93,7 @@ fn read_lesson(slug: &str) -> Read {
     let goals = goals.collect();
     // `read_shaped` has reported their mistakes.
     let tries = tries::read(&lesson, &shape, &mut Mistakes::default());
-    (lesson.data, views, offers.into_iter().chain(puzzle).collect(), goals, tries)
+    (lesson.data, views, offers.into_iter().chain(puzzle).collect(), goals, tries, shape.story)
 }
 
 fn read(start: &str) -> &'static Read {
@@ -118,6 +119,11 @@ pub fn goals(start: &str) -> &'static [Printed] {
 /// The tries of the lesson whose folder begins so.
 pub fn tries(start: &str) -> &'static [Row] {
     &read(start).4
+}
+
+/// The story of the lesson whose folder begins so, as its author has written it.
+pub fn written_story(start: &str) -> Option<&'static Written> {
+    read(start).5.as_ref()
 }
 
 /// Does parallel work in a pool of its own. A thread of the common pool takes on other tests' work

@@ -2,10 +2,11 @@
 //! checked each sentence's conditions against the runs that it played; here the page must play the same.
 
 use crate::every_lesson::in_each_lesson;
-use crate::page::{Page, views};
+use crate::page::{Page, views, written_story};
 use faultline::lessons::path;
 use faultline::lessons::story::{Mood, Trail};
 use faultline::scenario::link;
+use faultline::sim::DisplayNames;
 use faultline::topics::TOPICS;
 use presenter::action::{Action, Walking};
 use presenter::controller::{Effect, Input, TextPart, UsedPart};
@@ -38,7 +39,8 @@ fn fingerprint(page: &Page) -> u64 {
 
 /// Takes every way from here, and comes back. `ends` has the state of the run at each step.
 fn explore(page: &mut Page, ends: &[u64], complaints: &mut Vec<String>) {
-    let (trail, shown) = (page.trail().clone(), page.story_step().unwrap());
+    let trail = page.trail().clone();
+    let shown = page.story_step().unwrap();
     if !shown.has_arrived || fingerprint(page) != ends[trail.at()] || page.notice().is_some() {
         complaints.push(format!("#story={} shows another run than was checked", trail.text()));
     }
@@ -138,17 +140,29 @@ fn an_option_that_was_tried_is_not_offered_again_and_the_other_starts_again() {
 
 #[test]
 fn a_person_is_wronged_only_once_the_run_has_wronged_them() {
-    let (story, page) = (&views("01").story, Page::of("01"));
-    let steps = story.steps.iter().zip(&page.lesson().tour);
-    let mut long = steps.filter(|(_, station)| station.at_us - station.from_us > 1_000_000);
-    let wronged = long.find_map(|(step, station)| {
-        Some((step, station, step.lines.iter().find(|line| line.mood == Mood::Wronged)?))
-    });
-    let (step, station, line) = wronged.unwrap();
-    let mood = |now_us| step.line(line.person, now_us).map(|line| line.mood);
+    in_each_lesson(|slug| {
+        let Some(written) = written_story(slug) else { return Vec::new() };
+        let page = Page::of(slug);
+        let mut complaints = Vec::new();
+        let mut count = 0;
+        for (index, station) in page.lesson().tour.iter().enumerate() {
+            let step = &views(slug).story.steps[index];
+            for cue in written.cues[index].iter().filter(|cue| cue.line.mood == Mood::Wronged) {
+                let shown = step.lines.iter().rfind(|line| line.say == cue.line.say).unwrap();
+                let names = views(slug).names.iter().find(|(id, _)| *id == station.scenario);
+                let mut run = link::decode(&station.link, TOPICS).unwrap().timeline().unwrap();
+                run.show_names(names.map_or(DisplayNames::NONE, |(_, names)| *names));
+                run.seek_time(shown.from_us).unwrap();
 
-    assert_ne!(mood(station.from_us), Some(Mood::Wronged));
-    assert_eq!(mood(station.at_us), Some(Mood::Wronged));
+                count += 1;
+                if !cue.checks.last().unwrap().holds(&run, cue.since_us) {
+                    complaints.push(format!("“{}” comes before its condition", shown.say));
+                }
+            }
+        }
+        assert_ne!(count, 0, "{slug}");
+        complaints
+    });
 }
 
 #[test]

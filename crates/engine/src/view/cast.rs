@@ -45,6 +45,8 @@ pub enum Figure {
     Mail,
     /// A miner of blocks.
     Miner,
+    /// A person's own device.
+    Phone,
 }
 
 impl Figure {
@@ -63,6 +65,7 @@ impl Figure {
         Figure::Lock,
         Figure::Mail,
         Figure::Miner,
+        Figure::Phone,
     ];
 }
 

@@ -9,7 +9,8 @@ pub fn number(value: f64) -> String {
     if !value.is_finite() {
         return if value.is_nan() { "none".to_owned() } else { "∞".to_owned() };
     }
-    let (sign, size) = (if value < 0.0 { "−" } else { "" }, value.abs());
+    let sign = if value < 0.0 { "−" } else { "" };
+    let size = value.abs();
     if size == 0.0 || size >= 1e15 {
         return if size == 0.0 { "0".to_owned() } else { format!("{sign}over 10^15") };
     }

@@ -1,6 +1,6 @@
 //! What a story's picture keeps of the stage, and what it calls things there.
 
-use engine::sim::Tone;
+use engine::sim::{NodeId, Tone};
 use serde::{Deserialize, Serialize};
 
 /// What the stage can draw besides nodes, links, and messages.
@@ -64,6 +64,10 @@ pub struct Trim {
     pub holds: Vec<String>,
     /// The positions of the board's drawings that it keeps; empty for all.
     pub board: Vec<usize>,
+    /// The nodes whose drawings it keeps; empty for all.
+    pub seats: Vec<NodeId>,
+    /// Whether its nodes are people's phones, whatever the algorithm takes them for.
+    pub has_phones: bool,
     /// Where each node stands, in percent of the room from the left and from the top; empty for the
     /// algorithm's own layout.
     pub places: Vec<(u8, u8)>,

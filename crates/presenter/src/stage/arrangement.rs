@@ -129,8 +129,9 @@ impl Arrangement {
         let margin = (self.floor.width() * 0.03).max(RIM);
         let room = self.floor.grown(-self.card.width / 2.0 - margin, -self.card.height / 2.0 - RIM);
         for (at, (x, y)) in self.places.iter_mut().zip(places) {
-            let (x, y) = (f32::from(*x) / 100.0, f32::from(*y) / 100.0);
-            *at = Point::new(room.left + x * room.width(), room.top + y * room.height());
+            let left = room.left + f32::from(*x) / 100.0 * room.width();
+            let top = room.top + f32::from(*y) / 100.0 * room.height();
+            *at = Point::new(left, top);
         }
     }
 

@@ -87,7 +87,8 @@ impl Trimming {
         let mut on_board = 0;
         scene.drawings.retain(|(seat, _)| match seat {
             Seat::Node(node) => {
-                self.has(Part::Seats) && !self.trim.has_cards() && !self.hides(*node)
+                let is_kept = self.trim.seats.is_empty() || self.trim.seats.contains(node);
+                self.has(Part::Seats) && is_kept && !self.trim.has_cards() && !self.hides(*node)
             }
             Seat::Board => {
                 on_board += 1;

@@ -2,6 +2,7 @@
 
 use super::run::happened;
 use faultline::lessons::Station;
+use faultline::lessons::source::story::{Cue, Written};
 use faultline::lessons::source::{self, Draft, Lesson, story};
 use faultline::lessons::story::{ADDRESS, Story, Trail};
 use faultline::scenario::link;
@@ -19,14 +20,15 @@ pub fn report(lessons: &Path, slug: &str, step: Option<&str>) -> Result<String, 
     let Draft { lesson, shape, mistakes } =
         source::read_draft(lessons, slug).map_err(|mistakes| mistakes.to_string())?;
     let stations = &lesson.data.tour;
-    let (story, mut ids) = match shape.story {
-        Some(written) => (written.story, written.ids),
-        None => (Story::watched(stations), (1..=stations.len()).map(|n| n.to_string()).collect()),
-    };
-    ids.truncate(stations.len());
+    let written = shape.story.unwrap_or_else(|| Written {
+        story: Story::watched(stations),
+        ids: (1..=stations.len()).map(|number| number.to_string()).collect(),
+        cues: vec![Vec::new(); stations.len()],
+    });
+    let ids = &written.ids[..stations.len()];
 
     let text = match step.map(|id| (id, ids.iter().position(|known| known == id))) {
-        None => outline(&story, stations, &ids),
+        None => outline(&written, stations),
         Some((_, Some(index))) => of_step(&lesson, &stations[index])?,
         Some((id, None)) => {
             return Err(format!("There is no step “{id}”. Known: {}.\n{mistakes}", ids.join(", ")));
@@ -39,22 +41,28 @@ fn milliseconds(time_us: u64) -> f64 {
     time_us as f64 / 1_000.0
 }
 
-fn outline(story: &Story, stations: &[Station], ids: &[String]) -> String {
+fn span(station: &Station) -> String {
+    format!("{:.3}..{:.3} ms", milliseconds(station.from_us), milliseconds(station.at_us))
+}
+
+fn outline(Written { story, ids, cues }: &Written, stations: &[Station]) -> String {
     let trails = Trail::all(story);
     let mut text = String::new();
     for (index, (step, station)) in story.steps.iter().zip(stations).enumerate() {
-        let trail =
-            trails.iter().filter(|trail| trail.at() == index).min_by_key(|it| it.text().len());
+        let trail = trails
+            .iter()
+            .filter(|trail| trail.at() == index)
+            .min_by_key(|trail| trail.text().len());
         let address = trail.map_or_else(String::new, |trail| format!("{ADDRESS}={}", trail.text()));
-        let (from, at) = (milliseconds(station.from_us), milliseconds(station.at_us));
-        let _ =
-            writeln!(text, "{} {address} {} {from:.3}..{at:.3} ms", ids[index], station.scenario);
+        let _ = writeln!(text, "{} {address} {} {}", ids[index], station.scenario, span(station));
         let _ = writeln!(text, "    {}", format!("{} {}", step.lead, station.say).trim());
 
-        for line in &step.lines {
-            let (name, mood) = (&story.people[line.person].name, line.mood.name());
+        for Cue { line, checks, .. } in &cues[index] {
+            let name = &story.people[line.person].name;
+            let mood = line.mood.name();
             let from = milliseconds(line.from_us.max(station.from_us));
-            let _ = writeln!(text, "    {name}, {mood} from {from:.3} ms: {}", line.say);
+            let when = String::from_iter(checks.iter().map(|check| format!(", {}", check.text)));
+            let _ = writeln!(text, "    {name}, {mood} from {from:.3} ms{when}: {}", line.say);
         }
         for way in &step.ways {
             let to = ids.get(way.to).map_or("?", String::as_str);
@@ -77,9 +85,7 @@ fn of_step(lesson: &Lesson, station: &Station) -> Result<String, String> {
     let happened = happened(&run);
     let lines = Vec::from_iter(happened.lines());
     let mut text = lines[lines.len().saturating_sub(LINES_MAX)..].join("\n");
-    let (from, at) = (milliseconds(station.from_us), milliseconds(station.at_us));
-    let _ =
-        writeln!(text, "\n\nThe step goes from {from:.3} to {at:.3} ms. Its messages are labeled:");
+    let _ = writeln!(text, "\n\nThe step plays {}. Its messages are labeled:", span(station));
     for label in labels(&run, station.from_us) {
         let _ = writeln!(text, "    {label}");
     }

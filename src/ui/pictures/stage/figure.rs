@@ -36,6 +36,7 @@ pub fn outline(figure: Figure) -> &'static str {
         Figure::Lock => "M-8-2H8V10H-8ZM-5.5-2V-5c0-8 11-8 11 0v3H3V-5c0-4.5-6-4.5-6 0v3ZM0 2v4",
         Figure::Mail => "M-11-8H11V8H-11ZM11-8L0 2L-11-8",
         Figure::Miner => "M0-11L10-5.5v11L0 11L-10 5.5v-11ZM10-5.5L0 0L-10-5.5M0 0V11",
+        Figure::Phone => "M-6.5-11H6.5V11H-6.5ZM-2-8H2M-6.5 6.5H6.5",
         Figure::Server => "M-10-9H10v8H-10ZM-10 1H10v8H-10ZM-6-5h.1M-6 5h.1M1-5h5M1 5h5",
     }
 }

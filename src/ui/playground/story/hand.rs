@@ -85,7 +85,8 @@ impl Component for Hand {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let (HandProps { targets, act }, link) = (ctx.props(), ctx.link());
+        let HandProps { targets, act } = ctx.props();
+        let link = ctx.link();
         let whole = Area { left: 0.0, top: 0.0, right: self.size.0, bottom: self.size.1 };
         let marks = targets.iter().zip(&self.areas).filter_map(|((position, (_, verb)), area)| {
             let action = Action::Walk(Walking::Take(*position));

@@ -21,7 +21,8 @@ pub fn view(state: &Controller, shown: &StoryStep<'_>, act: &Callback<Action>) -
         };
         text.split("**").enumerate().map(piece).collect()
     };
-    let (lead, say) = (marked(&shown.step.lead), marked(shown.say));
+    let lead = marked(&shown.step.lead);
+    let say = marked(shown.say);
     let verdict = shown.verdict.map(|(words, is_right)| {
         html! { <><b class="story-verdict" data-right={is_right.to_string()}>{ words }</b>{ " " }</> }
     });

@@ -5,26 +5,32 @@
 //! third arming of a timer. So a script becomes a [`Scenario`] by being played: each step is looked
 //! up in the world as it is at that moment.
 //!
-//! - [`read`]: from TOML to a [`Script`]. `play`: from a script to a scenario. `write`: what
-//!   was done to a run, as the action of a step.
+//! - [`read`]: from TOML to a [`Script`], with the help of `action`, `settings`, and `targets`.
+//! - `play`: from a script to a scenario.
+//! - `write`: what was done to a run, as the action of a step.
 
+mod action;
 mod names;
 mod play;
 mod read;
+mod settings;
+mod targets;
 mod write;
 
 use super::fields::Value;
 use super::mistake::{Mistake, unknown};
 use crate::mention::Roster;
+pub use action::call;
 use engine::sim::{
     Choice, CommandCall, Conditions, DisplayNames, Intervention, MessageId, NodeId, Params,
     Timeline,
 };
 pub(super) use play::node;
+pub use read::read_all;
 pub(super) use read::{amended, continued, followed_by, read_inline};
-pub use read::{call, params, read_all};
 use scenario::deed::Deed;
 use scenario::{Bookmark, Scenario};
+pub use settings::params;
 use std::sync::OnceLock;
 use topics::{Entry, Topic};
 pub(super) use write::param;
@@ -218,7 +224,7 @@ impl Script {
 
     /// The node that an author means at a moment of its run.
     pub fn node(&self, value: &Value<'_>, timeline: &Timeline) -> Result<NodeId, Mistake> {
-        let who = read::who(self, value)?;
+        let who = targets::who(self, value)?;
         play::node(timeline.clock().world(), &who).map_err(|says| value.mistake(says))
     }
 
@@ -229,7 +235,7 @@ impl Script {
         timeline: &Timeline,
     ) -> Result<MessageId, Mistake> {
         let place = value.mistake("");
-        let found = play::named(timeline, &read::messages(self, value)?);
+        let found = play::named(timeline, &targets::messages(self, value)?);
         let first = found.and_then(|all| all.first().copied().ok_or_else(String::new));
         first.map_err(|says| Mistake { says, ..place })
     }

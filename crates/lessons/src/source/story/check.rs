@@ -14,7 +14,8 @@ const KINDS: [&str; 6] = ["node", "answer", "message", "headline", "drawn", "row
 /// A condition as its author has written it.
 #[derive(Clone, Debug)]
 pub struct Check {
-    text: String,
+    /// As it stands in the file.
+    pub text: String,
     is_denied: bool,
     what: What,
     place: Mistake,
@@ -140,7 +141,8 @@ pub fn readings(run: &Timeline) -> Vec<(String, String)> {
 
 fn readings_of(run: &Timeline, kind: &str) -> Vec<(String, String)> {
     let world = run.clock().world();
-    let (algorithm, trace) = (world.algorithm(), &run.record().trace);
+    let algorithm = world.algorithm();
+    let trace = &run.record().trace;
     let named = |value: String| (kind.to_owned(), value);
     // A crowd has too many nodes and messages to read one by one.
     let is_few = !Layout::is_crowd(world.nodes());

@@ -7,7 +7,8 @@ mod rules;
 mod step;
 mod way;
 
-pub use check::readings;
+pub use check::{Check, readings};
+pub use step::Cue;
 
 use super::fields::{Fields, Value};
 use super::mistake::{Mistake, Mistakes, unknown};
@@ -30,6 +31,8 @@ pub struct Written {
     pub story: Story,
     /// The name of each step.
     pub ids: Vec<String>,
+    /// The lines that begin in each step.
+    pub cues: Vec<Vec<Cue>>,
 }
 
 /// What all steps are read with.
@@ -60,8 +63,9 @@ pub fn read(
         return Err(Mistake { says, ..beginning });
     }
 
-    let people = people.into_iter().map(|one| person(one, mistakes)).collect::<Result<_, _>>()?;
-    let pictures = pictures.into_iter().map(|one| picture::read(one, mistakes));
+    let people = people.into_iter().map(|fields| person(fields, mistakes));
+    let people = people.collect::<Result<_, _>>()?;
+    let pictures = pictures.into_iter().map(|fields| picture::read(fields, mistakes));
     let (pictures, mut trims): (Vec<_>, Vec<_>) = pictures.collect::<Result<_, _>>()?;
     let ids = ids(&mut tables)?;
     let mut reader = Reader { scripts, ids, people, pictures, played: Vec::new(), mistakes };
@@ -81,8 +85,9 @@ pub fn read(
         rules::number(&mut story);
         rules::check(&story, &played, mistakes);
     }
+    let cues = played.iter().map(|played| played.cues.clone()).collect();
     let found = |played: Played| Found { station: played.station, goal: Goal::default() };
-    Ok(Some((played.into_iter().map(found).collect(), Written { story, ids })))
+    Ok(Some((played.into_iter().map(found).collect(), Written { story, ids, cues })))
 }
 
 fn person(mut fields: Fields<'_>, mistakes: &mut Mistakes) -> Result<Person, Mistake> {

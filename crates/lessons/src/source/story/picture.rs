@@ -4,6 +4,7 @@ use super::{named, texts};
 use crate::source::fields::{Fields, Value};
 use crate::source::mistake::{Mistake, Mistakes};
 use crate::story::{Label, Part, Trim};
+use engine::sim::NodeId;
 
 /// The series' colors, by name.
 const COLORS: [(u8, &str); 8] = [
@@ -35,6 +36,15 @@ pub fn read(mut fields: Fields<'_>, mistakes: &mut Mistakes) -> Result<(String, 
         for position in board.list("a list of positions, such as [0]")? {
             trim.board.push(position.number("a position, from 0")?);
         }
+    }
+    if let Some(seats) = fields.take("seats") {
+        for node in seats.list("a list of nodes, such as [0]")? {
+            trim.seats.push(NodeId(node.number("a node's number")?));
+        }
+    }
+    if let Some(phones) = fields.take("phones") {
+        trim.has_phones =
+            phones.as_bool().ok_or_else(|| phones.mistake("expected true or false."))?;
     }
     if let Some(places) = fields.take("places") {
         trim.places = places.list(PLACE)?.into_iter().map(place).collect::<Result<_, _>>()?;

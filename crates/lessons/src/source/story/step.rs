@@ -34,17 +34,21 @@ pub struct Played {
     pub script: Script,
     /// From when its conditions count, in virtual microseconds.
     since_us: u64,
+    /// The lines that begin in it.
+    pub cues: Vec<Cue>,
     /// The last line of each person who has spoken in its run.
-    standing: Vec<Standing>,
+    standing: Vec<Cue>,
 }
 
-/// A line that stays until its person has another.
-#[derive(Clone)]
-struct Standing {
-    line: Line,
-    /// What must still be true for that, and from when it counts.
-    checks: Vec<Check>,
-    since_us: u64,
+/// A person's line, with the conditions that it waits for. It stays until its person has another.
+#[derive(Clone, Debug)]
+pub struct Cue {
+    /// What the page is told.
+    pub line: Line,
+    /// They come true in this order.
+    pub checks: Vec<Check>,
+    /// From when they count, in virtual microseconds.
+    pub since_us: u64,
 }
 
 impl Reader<'_> {
@@ -93,7 +97,8 @@ impl Reader<'_> {
         place: Mistake,
     ) -> Result<(Played, Timeline), Mistake> {
         let moves = fields.tables("do", "a move")?;
-        let (until, later) = (fields.take("until"), fields.take("later"));
+        let until = fields.take("until");
+        let later = fields.take("later");
         let is_still = moves.is_empty() && until.is_none() && later.is_none();
 
         let (continues, start, with) = match fields.take("scenario") {
@@ -109,7 +114,8 @@ impl Reader<'_> {
         };
         let before = continues.map(|before| &self.played[before]);
         // A step has an instant of its own, so that the end of the one before meets none of its conditions.
-        let from_us = before.map_or(start.open_us(), |it| it.station.at_us + u64::from(!is_still));
+        let from_us =
+            before.map_or(start.open_us(), |before| before.station.at_us + u64::from(!is_still));
         let since_us = before.filter(|_| is_still).map_or(from_us, |before| before.since_us);
         let script = script::continued(start, from_us, with, moves, self.mistakes)?;
 
@@ -130,7 +136,17 @@ impl Reader<'_> {
         let picture = before.map_or(0, |before| before.step.picture);
         let step = Step { continues, picture, ..Step::default() };
         let standing = before.map_or_else(Vec::new, |before| before.standing.clone());
-        Ok((Played { station, step, place, wagers: Vec::new(), script, since_us, standing }, run))
+        let played = Played {
+            station,
+            step,
+            place,
+            wagers: Vec::new(),
+            script,
+            since_us,
+            cues: Vec::new(),
+            standing,
+        };
+        Ok((played, run))
     }
 
     /// Reads what a step shows.
@@ -163,7 +179,7 @@ impl Reader<'_> {
     fn speak(
         &mut self,
         lines: Vec<Fields<'_>>,
-        Played { station, step, standing, since_us, place, .. }: &mut Played,
+        Played { station, step, cues, standing, since_us, place, .. }: &mut Played,
         run: &mut Timeline,
     ) -> Result<(), Mistake> {
         step.lines.extend(standing.iter().map(|last| Line { from_us: 0, ..last.line.clone() }));
@@ -189,7 +205,9 @@ impl Reader<'_> {
             let line = Line { person, from_us, mood, say };
             step.lines.push(line.clone());
             standing.retain(|last| last.line.person != person);
-            standing.push(Standing { line, checks, since_us: *since_us });
+            let cue = Cue { line, checks, since_us: *since_us };
+            cues.push(cue.clone());
+            standing.push(cue);
         }
 
         tour::play(run, station.at_us).map_err(|says| Mistake { says, ..place.clone() })?;

@@ -132,7 +132,8 @@ impl Controller {
     /// Gives the reader the story's run as it stands, with the moves so far as their own.
     pub(super) fn hand_over_story(&mut self) -> Done {
         let timeline = self.session.run.timeline.borrow();
-        let (played, at) = (self.session.run.scenario.as_ref(), timeline.at());
+        let played = self.session.run.scenario.as_ref();
+        let at = timeline.at();
         let name = self.session.run.source.name.clone().unwrap_or_default();
         let with_settings = |own: Scenario| {
             let moment = Bookmark { fingerprint: None, ..own.moment };

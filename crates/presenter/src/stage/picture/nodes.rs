@@ -120,13 +120,23 @@ pub(super) fn paint_nodes(
 }
 
 /// A node in a story. Whatever else is left out, it says that it has crashed or is paused.
-fn trimmed(node: NodePicture, trimming: &Trimming, world: &World) -> NodePicture {
+fn trimmed(mut node: NodePicture, trimming: &Trimming, world: &World) -> NodePicture {
+    if trimming.trim.has_phones {
+        node.figure = node.figure.and(Some(Figure::Phone));
+    }
+
     let plain = tone_name(Tone::Neutral);
     if trimming.hides(node.id) {
-        let words = node.name.as_str().into();
-        let (lines, items) = Default::default();
-        let (state, sign, points) = ("unknown", None, None);
-        return NodePicture { role: plain, state, sign, lines, items, points, words, ..node };
+        return NodePicture {
+            role: plain,
+            state: "unknown",
+            sign: None,
+            lines: Vec::new(),
+            items: Vec::new(),
+            points: None,
+            words: node.name.as_str().into(),
+            ..node
+        };
     }
     if trimming.has(Part::Roles) && trimming.has(Part::Badges) {
         let lines = node.lines.iter().map(|line| trimming.trim.label(line).0).collect();
@@ -136,11 +146,12 @@ fn trimmed(node: NodePicture, trimming: &Trimming, world: &World) -> NodePicture
     let algorithm = world.algorithm();
     let is_up = world.status(node.id) == Status::Up;
     let has_role = trimming.has(Part::Roles) || !is_up;
-    let role = note(world, node.id, &algorithm.role(world, node.id).unwrap_or_default());
-    let [role, badge] =
-        [(has_role, role), (trimming.has(Part::Badges), algorithm.view(world, node.id).badge)].map(
-            |(is_shown, text)| if is_shown { trimming.trim.label(&text).0 } else { String::new() },
-        );
+    let labeled = |is_shown, text: String| {
+        if is_shown { trimming.trim.label(&text).0 } else { String::new() }
+    };
+    let role = algorithm.role(world, node.id).unwrap_or_default();
+    let role = labeled(has_role, note(world, node.id, &role));
+    let badge = labeled(trimming.has(Part::Badges), algorithm.view(world, node.id).badge);
     NodePicture {
         role: if has_role { node.role } else { plain },
         sign: node.sign.filter(|_| has_role),

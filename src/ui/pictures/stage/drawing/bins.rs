@@ -36,7 +36,8 @@ pub fn draw(bins: &Bins, area: Area, pen: &Pen<'_>) -> Html {
     let run = &pen.picture.key.run;
     let has_buttons = run.trimming.is_none();
     let foot = if has_buttons { BUTTON + NODE } else { NODE };
-    let (width, floor) = (pitch - (pitch * 0.12).max(2.0), area.bottom - foot - 8.0);
+    let width = pitch - (pitch * 0.12).max(2.0);
+    let floor = area.bottom - foot - 8.0;
     let is_narrow = area.width() < 260.0 && !bins.label.is_empty();
     let top = area.top + if is_narrow { HEAD + LINE + 2.0 } else { HEAD + 4.0 };
     let height = floor - top - LINE;
