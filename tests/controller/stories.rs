@@ -117,6 +117,11 @@ fn a_bet_gets_its_verdict_from_the_run_and_a_presenter_places_none() {
     verdicts.sort_unstable();
     assert_eq!(verdicts, [("You called it.", true), ("You lost your bet.", false)]);
     assert_eq!(verdict(Walking::Next), None);
+
+    let mut page = at("01", bet.text());
+    walk(&mut page, Walking::Take(1));
+    let label = &story.steps[bet.at()].ways[1].label;
+    assert_eq!(page.story_step().unwrap().taken, Some(format!("Your bet: {label}")));
 }
 
 #[test]

@@ -1,7 +1,8 @@
 // A move without sight or mouse: where the focus goes, and what is announced. tests/controller/pictured.rs has the words.
 import assert from 'node:assert/strict';
+import { playFrames, playFramesUntil, withFramesHeld } from './frames.mjs';
 import { eventually, readerTest } from './harness.mjs';
-import { control, isThere, menu, openLesson, stage } from './lesson.mjs';
+import { control, isThere, key, menu, openLesson, openTool, stage } from './lesson.mjs';
 import { bets, experiment, openRun } from './text.mjs';
 
 const announced = (page, words) => page.locator('#announcer p', { hasText: words });
@@ -42,4 +43,22 @@ readerTest('the bits that a lookup has checked are announced, and are in the nam
 
   await eventually('the announcement', () => isThere(announced(page, /32\? Bit \d+ is 1, set by/)));
   assert.match(await stage(page).locator('.bit-row').getAttribute('aria-label'), /32\? Bit \d+ is 1, set by/);
+});
+
+readerTest('a drawing is announced once when its run goes on, without a pause', { keepWatching: true }, async (page) => {
+  await openLesson(page, '', 'lessons/11-vector-clocks/');
+  await openRun(page, 'three-nodes');
+  await openTool(page, 'Settings');
+  await page.getByRole('textbox', { name: 'Events of each node' }).fill('200');
+  await page.keyboard.press('Enter');
+  const summary = page.locator('.pg-stage [data-says]', { hasText: /sent a message at/ });
+
+  await withFramesHeld(page, async () => {
+    await key(page, 'Play').click();
+    await playFramesUntil(page, 'the run goes on', () => isThere(page.locator('[data-going-on]')));
+    await playFramesUntil(page, 'the summary is announced', () => isThere(announced(page, /sent a message at/)));
+    const said = await summary.textContent();
+    assert.equal(await playFrames(page, 100), 100);
+    assert.equal(await summary.textContent(), said);
+  });
 });

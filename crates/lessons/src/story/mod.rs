@@ -14,6 +14,9 @@ use serde::{Deserialize, Serialize};
 /// The address of a page's story. After `=`, a [`Trail`] may follow.
 pub const ADDRESS: &str = "#story";
 
+/// The label of the way on from a step that is only watched.
+const NEXT: &str = "Next";
+
 /// A page without a story has no steps.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub struct Story {
@@ -94,6 +97,15 @@ impl Step {
     /// What the page says first after one of its ways; `None` unless that was an answer.
     pub fn verdict(&self, way: &Way) -> Option<&'static str> {
         Some(verdict(self.is_bet, way.is_right?))
+    }
+
+    /// What stands in for a missing lead after one of its ways, while the run plays.
+    pub fn echo(&self, way: &Way) -> Option<String> {
+        if self.is_bet {
+            Some(format!("Your bet: {}", way.label))
+        } else {
+            (way.label != NEXT).then(|| way.label.clone())
+        }
     }
 
     /// The latest line of a person at this moment, in virtual microseconds.
@@ -186,7 +198,7 @@ pub struct Way {
 impl Way {
     /// The way on from a step that is only watched.
     pub fn next(to: usize) -> Self {
-        Way { label: "Next".to_owned(), to, ..Way::default() }
+        Way { label: NEXT.to_owned(), to, ..Way::default() }
     }
 }
 

@@ -29,7 +29,10 @@ impl Trimming {
     /// What a message is called, and its color if it has one; `None` if it isn't drawn.
     pub fn message(&self, flight: &Flight, world: &World) -> Option<(String, Option<Tone>)> {
         let usual = world.names().within(&world.algorithm().label(&*flight.payload));
-        Some(self.trim.label(&usual)).filter(|(label, _)| !label.is_empty() && self.eyes.is_none())
+        let directed = format!("{}>{} {usual}", flight.id.from, flight.id.to);
+        let is_directed = self.trim.labels.iter().any(|label| label.of == directed);
+        let (label, tone) = self.trim.label(if is_directed { &directed } else { &usual });
+        (!label.is_empty() && self.eyes.is_none()).then_some((label, tone))
     }
 
     /// The room that it needs of what the algorithm asks for.

@@ -42,6 +42,8 @@ pub struct Hand {
     watch: Option<SizeWatch>,
     /// What each target covers; `None` if the picture doesn't draw it.
     areas: Vec<Option<Area>>,
+    /// What each person covers, without their words.
+    people: Vec<Area>,
     frames_left: u8,
     frame: Option<AnimationFrame>,
     stroke: Option<Stroke>,
@@ -91,7 +93,7 @@ impl Component for Hand {
         let marks = targets.iter().zip(&self.areas).filter_map(|((position, (_, verb)), area)| {
             let action = Action::Walk(Walking::Take(*position));
             let onclick = act.reform(move |_| action.clone());
-            Some(html! { <g class="story-mark" data-position={position.to_string()} {onclick}>{ mark((*area)?, verb, whole) }</g> })
+            Some(html! { <g class="story-mark" data-position={position.to_string()} {onclick}>{ mark((*area)?, verb, whole, &self.people) }</g> })
         });
         html! {
             <svg class="story-hand" ref={self.svg.clone()} viewBox={view_box(self.size.0, self.size.1)} aria-hidden="true" data-cuts={can_cut(ctx.props()).then_some("")}
@@ -127,6 +129,7 @@ impl Hand {
             .then(|| request_animation_frame(move |_| link.send_message(HandEvent::Frame)));
 
         let Some(scene) = self.scene() else { return false };
+        self.people = (0..).map_while(|index| area_of(&Target::Person(index), &scene)).collect();
         let targets = ctx.props().targets.iter();
         let areas = Vec::from_iter(targets.map(|(_, (target, _))| area_of(target, &scene)));
         std::mem::replace(&mut self.areas, areas) != self.areas
@@ -172,13 +175,19 @@ fn area_of(target: &Target, scene: &Element) -> Option<Area> {
     Some(Area::around(area.middle(), side(area.width()), side(area.height())))
 }
 
-/// A ring around a target, with its verb on a tag below it, or above where there is no room.
-fn mark(around: Area, verb: &str, whole: Area) -> Html {
+/// A ring around a target, with its verb on a tag below it, or above where there is no room. The
+/// tag steps aside for a person.
+fn mark(around: Area, verb: &str, whole: Area, people: &[Area]) -> Html {
     let (text, height) = TAG;
     let is_below = around.bottom + 2.0 * height < whole.bottom;
     let y = if is_below { around.bottom + height / 2.0 - 4.0 } else { around.top - height / 2.0 };
     let size = (text_width(verb, text) + 24.0, height);
-    let tag = whole.fit(Point::new(around.middle().x, y), size);
+    let mut tag = whole.fit(Point::new(around.middle().x, y), size);
+    if let Some(person) = people.iter().find(|person| is_below && person.meets(&tag)) {
+        let is_at_left = person.middle().x < whole.middle().x;
+        let aside = if is_at_left { person.right - tag.left } else { person.left - tag.right };
+        tag = tag.shifted(Point::new(aside, 0.0));
+    }
     let radius =
         (around.height() / 2.0).min(if around.width() > SIDE_MIN { 14.0 } else { SIDE_MIN });
 

@@ -26,6 +26,7 @@ pub fn view(state: &Controller, shown: &StoryStep<'_>, act: &Callback<Action>) -
     let verdict = shown.verdict.map(|(words, is_right)| {
         html! { <><b class="story-verdict" data-right={is_right.to_string()}>{ words }</b>{ " " }</> }
     });
+    let echo = shown.taken.as_ref().filter(|_| !shown.has_arrived && shown.step.lead.is_empty());
     let key = format!("trail {}", state.trail().text());
 
     html! {
@@ -35,6 +36,7 @@ pub fn view(state: &Controller, shown: &StoryStep<'_>, act: &Callback<Action>) -
             </p>
             <p class="story-say" id="story-say" tabindex="-1">
                 <span {key}>
+                    if let Some(taken) = echo { <span class="story-echo">{ taken }</span> }
                     { lead }{ " " }
                     // It keeps its room while it is hidden, so that the words before it stay in place.
                     <span class="story-result" data-says={shown.has_arrived.then_some("")}>{ for verdict }{ say }</span>

@@ -41,8 +41,14 @@ pub fn check(story: &Story, played: &[Played], mistakes: &mut Mistakes) {
         }
     }
     for (index, step) in story.steps.iter().enumerate() {
-        if trails.iter().all(|trail| trail.at() != index) {
+        let mut arrivals = trails.iter().filter(|trail| trail.at() == index).peekable();
+        let has_reply =
+            |trail: &Trail| trail.last_way(story).is_some_and(|(_, way, _)| !way.reply.is_empty());
+        if arrivals.peek().is_none() {
             flaws.insert((index, "no path leads to this step.".to_owned()));
+        } else if !played[index].station.say.is_empty() && arrivals.all(has_reply) {
+            let says = "nobody sees this step's `say`, since each way to it has a `reply`.";
+            flaws.insert((index, says.to_owned()));
         }
         flaws.extend(of_ways(step).map(|says| (index, says.to_owned())));
     }

@@ -20,6 +20,8 @@ pub struct StoryStep<'a> {
     pub has_arrived: bool,
     /// Whether its run doesn't go on from where the step before has left off.
     pub starts_again: bool,
+    /// The words of the bet, the move, or the choice by which the reader has come here.
+    pub taken: Option<String>,
     /// What the reader is told of their answer, and whether that was right.
     pub verdict: Option<(&'static str, bool)>,
     /// Its sentence.
@@ -56,6 +58,7 @@ impl Controller {
             number: self.trail.steps().map(|index| story.steps[index].number).max()?,
             has_arrived: walk.has_arrived(self.session.run.now_us()),
             starts_again: self.trail.steps().nth_back(1) != step.continues && !only_looks_back,
+            taken: chosen.and_then(|(before, way, _)| before.echo(way)),
             verdict: chosen.and_then(|(before, way, _)| before.verdict(way).zip(way.is_right)),
             say: reply.unwrap_or(&walk.stop()?.say),
             ways: self.trail.offered(story),
