@@ -6,6 +6,7 @@ use faultline::scenario::compare::Difference;
 use faultline::sim::{Choice, Intervention, NodeId, Status, Timeline};
 use presenter::action::{Action, Comparing, Setting, Tab};
 use presenter::controller::comparison::table::{self, Row};
+use presenter::controller::comparison::{moved_range, range_in_words};
 use presenter::time::format_time;
 
 /// A node forgets its vote, beside the same run with votes on disk. Also returns that param.
@@ -59,6 +60,38 @@ fn the_setting_that_is_compared_cannot_be_changed() {
     page.intervene(Intervention::Do(Choice::Param { index, value: 1 }));
     assert!(page.notice().unwrap().starts_with("This is the setting that you are comparing"));
     assert_eq!(page.steps(), steps);
+}
+
+#[test]
+fn a_range_moves_as_a_whole_and_travels_in_a_link() {
+    let mut sender = Page::of("08");
+    let algorithm = sender.session().run.timeline.borrow().setup().algorithm;
+    let range = algorithm.tuning().range.unwrap();
+    let moved = |least| moved_range(algorithm.params(), range, (1_000, 2_000), least);
+    assert_eq!(moved(15_000).params()[1].1, 20_000, "the end of the scale");
+
+    sender.act(Action::Compare(Comparing::Begin(moved(5_000))));
+    for page in [received(&sender), sender] {
+        let split = page.session().comparison.split(&page.session().run).unwrap();
+        let words = range_in_words(split.there.timeline().clock().world());
+        assert_eq!(words.unwrap(), "Election timeout: 5,000 ms to 10,000 ms");
+    }
+}
+
+#[test]
+fn an_inverted_range_and_a_value_that_settings_would_refuse_are_not_compared() {
+    let cases = [
+        ("08", "election_timeout_min_ms", 5_000, "can't be less than “Min election timeout”"),
+        ("09", "work_max_ms", 0, "“Longest work” can't be less"),
+        ("01", "without_clients", 4, "One replica has to serve the clients"),
+    ];
+    for (lesson, name, value, why) in cases {
+        let mut page = Page::of(lesson);
+        let index = page.param(name);
+        page.act(Action::Compare(Comparing::Begin(Difference::Param { index, value })));
+        assert!(page.notice().is_some_and(|notice| notice.contains(why)), "{:?}", page.notice());
+        assert_eq!(page.session().comparison.difference(), None);
+    }
 }
 
 /// The sentences of the reader's run and of the other.

@@ -14,6 +14,7 @@ mod extras;
 mod origins;
 mod packed;
 mod progress;
+mod ranges;
 mod repeats;
 mod sections;
 mod without;

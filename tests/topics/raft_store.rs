@@ -38,6 +38,7 @@ pub fn overwritten(run: Run) -> Run {
 
 /// Random faults, while both clients ask all the time.
 pub fn restless(run: Run, seed: u64) -> Run {
+    let last = run.scenario().nodes - 1;
     let run = run.faults(seed, &Shape { calls: 0, ..Shape::default() });
     run.all((0..100).map(|turn| {
         let key = if turn % 7 == 0 { "y" } else { "x" };
@@ -45,7 +46,7 @@ pub fn restless(run: Run, seed: u64) -> Run {
             0 => format!("write {} {key}", turn % 9 + 1),
             _ => format!("read {key}"),
         };
-        (60 * turn, ask(if turn % 2 == 0 { A } else { B }, words))
+        (60 * turn, ask(if turn % 2 == 0 { last - 1 } else { last }, words))
     }))
 }
 
@@ -163,6 +164,71 @@ fn a_client_stops_before_it_would_use_an_id_again() {
 #[test]
 fn reads_through_the_log_are_linearizable_under_faults() {
     hold(0..200, 7_000, |seed| restless(store("log").seed(seed), seed));
+}
+
+/// Five servers, whose clients are nodes 5 and 6. After a first write, the leader is left with one follower
+/// and client B, and client A writes 2 at the other three.
+fn split_five(reads: &str) -> Played {
+    let network = Conditions::faultless(Latency::Fixed(30_000));
+    let mut played = store(reads).nodes(7).network(network).at(900, ask(5, "write 1 x")).play_s(2);
+    let leader = played.leader();
+    let first = played.ask(6, "read x");
+    assert_eq!(played.run_ms(500).outcome(first), Some(Outcome::Done(1)));
+
+    let side = |node| u8::from([leader, (leader + 1) % 5, 6].contains(&node));
+    played.partition(&Vec::from_iter((0..7).map(side)));
+    let write = played.ask(5, "write 2 x");
+    assert_eq!(played.run_ms(4_000).outcome(write), Some(Outcome::Done(2)));
+    played
+}
+
+#[test]
+fn of_five_servers_a_leader_and_one_follower_answer_no_read() {
+    for (reads, answer) in [("memory", Some(1)), ("lease", None), ("read index", None)] {
+        let mut played = split_five(reads);
+        let read = played.ask(6, "read x");
+        assert_eq!(played.run_ms(1_000).outcome(read), answer.map(Outcome::Done), "{reads}");
+    }
+}
+
+#[test]
+fn of_five_servers_no_order_or_copy_of_messages_makes_one_follower_a_majority() {
+    let mut played = split_five("read index");
+    for server in 0..5 {
+        if played.count(server, "x") == 2 {
+            played.crash(server);
+        }
+    }
+    let found = played.search().client(&[ask(6, "read x")]).duplicates(2).go();
+    assert!(found.is_exhausted() > 10);
+}
+
+#[test]
+fn of_five_servers_a_leader_and_two_followers_answer_reads() {
+    for reads in ["lease", "read index"] {
+        let mut played = store(reads).nodes(7).at(900, ask(5, "write 1 x")).play_s(2);
+        let leader = played.leader();
+        played.crash((leader + 1) % 5).crash((leader + 2) % 5);
+        let read = played.run_ms(500).ask(5, "read x");
+        assert_eq!(played.run_ms(300).outcome(read), Some(Outcome::Done(1)), "{reads}");
+    }
+}
+
+#[test]
+fn four_or_five_servers_are_linearizable_under_faults() {
+    for (nodes, reads) in [(6, "read index"), (7, "read index"), (7, "lease")] {
+        hold(0..100, 7_000, |seed| restless(store(reads).nodes(nodes).seed(seed), seed));
+    }
+}
+
+#[test]
+fn the_election_timeout_decides_when_a_crashed_leader_is_replaced() {
+    let run = store("read index").set("election_timeout_min_ms", 2_000);
+    let mut played = run.set("election_timeout_max_ms", 4_000).play_s(5);
+    let leader = played.leader();
+    played.crash(leader).run_ms(1_850);
+    assert_eq!(played.fired("leader-elected").len(), 1);
+    assert_eq!(played.run_ms(2_400).fired("leader-elected").len(), 2);
 }
 
 #[test]

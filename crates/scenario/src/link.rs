@@ -12,7 +12,7 @@
 //! ```
 //!
 //! A run is written in the lowest version that fits it: 9 with names for nodes, beside a run
-//! without one of its moves, or if its [`Origin`]
+//! without one of its moves or with another range, or if its [`Origin`]
 //! has a passage or a paragraph, 8 if that has an anchor,
 //! 7 for a comparison, 6 with an origin, 5 with a fingerprint
 //! of its events, 3 or 4 if an action was applied to many nodes at once, and 2 if it has extras.
@@ -225,7 +225,7 @@ pub fn encode_compared(
     // Writing into memory cannot fail: every type here has a definite length.
     let mut body = postcard::to_vec(&raw).unwrap_or_default();
     let raw_difference = difference.and_then(RawDifference::of);
-    let has_sections = matches!(difference, Some(Difference::Without(..)))
+    let has_sections = matches!(difference, Some(Difference::Range(_) | Difference::Without(..)))
         || origin.is_some_and(Origin::has_passage_or_paragraph)
         || !extras.names.is_empty();
     if has_sections || scenario.moment.is_of_events() || origin.is_some() || difference.is_some() {

@@ -12,8 +12,8 @@ use crate::ui::widgets::markup::emits;
 use crate::ui::widgets::part::part;
 use presenter::action::{Action, Comparing, Side};
 use presenter::controller::Controller;
-use presenter::controller::comparison::SplitView;
 use presenter::controller::comparison::table::cost;
+use presenter::controller::comparison::{SplitView, range_in_words};
 use presenter::controller::editor::Chip;
 use presenter::run::Run;
 use presenter::time::format_time;
@@ -51,6 +51,7 @@ fn name(state: &Controller, split: &SplitView, side: Side) -> String {
             spec.map(|spec| format!("{}: {}", spec.label, param_in_words(spec, value)))
                 .unwrap_or_default()
         }
+        Difference::Range(_) => range_in_words(run.timeline().clock().world()).unwrap_or_default(),
         Difference::Algorithm(_) => run.scenario.entry().map_or("", |entry| entry.name).to_owned(),
         Difference::Seed(_) => format!("seed {}", run.scenario.seed),
         Difference::Without(gesture, _) => {

@@ -1,7 +1,7 @@
 //! How a reader sets an algorithm up: what its size counts, which params may change while it runs,
 //! and which values follow each other. None of this changes how a given scenario plays.
 
-use super::{ParamSpec, Params};
+use super::{Duration, ParamSpec, Params};
 
 /// The name that stands for the cluster's size in a list of main numbers.
 pub const SIZE: &str = "nodes";
@@ -19,6 +19,8 @@ pub struct Tuning {
     pub main: &'static [&'static str],
     /// The names of the params that a running system can change, apart from its rules.
     pub live: &'static [&'static str],
+    /// Two params that Compare moves together.
+    pub range: Option<ParamRange>,
     /// Is asked after each change by a reader. Links and lesson files don't pass through it.
     pub fit: Fit,
 }
@@ -27,7 +29,7 @@ impl Tuning {
     /// The size counts all nodes, only rules change in a running system, and nothing follows.
     pub const fn new(main: &'static [&'static str]) -> Self {
         let size = Size { one: "node", many: "nodes", supporting: 0 };
-        Tuning { size: Some(size), main, live: &[], fit: |_, _| Ok(()) }
+        Tuning { size: Some(size), main, live: &[], range: None, fit: |_, _| Ok(()) }
     }
 
     /// Counts the field's own things, such as servers, without so many supporting nodes.
@@ -45,6 +47,12 @@ impl Tuning {
         Tuning { live, ..self }
     }
 
+    /// Makes two params the ends of one range, which has this name.
+    pub const fn with_range(self, label: &'static str, least: Duration, most: Duration) -> Self {
+        let range = ParamRange { label, least: least.index(), most: most.index() };
+        Tuning { range: Some(range), ..self }
+    }
+
     /// Sets how the values follow each other.
     pub const fn with_fit(self, fit: Fit) -> Self {
         Tuning { fit, ..self }
@@ -54,6 +62,17 @@ impl Tuning {
     pub fn is_live(&self, spec: &ParamSpec) -> bool {
         spec.protects().is_some() || self.live.contains(&spec.name)
     }
+}
+
+/// Two params that are the ends of one range.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct ParamRange {
+    /// What the page calls it: "Election timeout".
+    pub label: &'static str,
+    /// The index of its lower end.
+    pub least: u16,
+    /// The index of its upper end.
+    pub most: u16,
 }
 
 /// What the field counts when it gives a cluster's size.

@@ -22,6 +22,9 @@ pub enum Difference {
         /// The value.
         value: i64,
     },
+    /// Both ends of a [range](engine::sim::tuning::ParamRange) are fixed for the whole run: the index
+    /// and the value of the lower one, then of the upper.
+    Range([(u16, i64); 2]),
     /// Another algorithm of the lesson, by index.
     Algorithm(u8),
     /// A different seed.
@@ -40,12 +43,25 @@ pub struct Other {
 }
 
 impl Difference {
+    /// The params that it fixes, each with its value.
+    pub fn params(self) -> Vec<(u16, i64)> {
+        match self {
+            Difference::Param { index, value } => vec![(index, value)],
+            Difference::Range(ends) => ends.into(),
+            Difference::Algorithm(_) | Difference::Seed(_) | Difference::Without(..) => Vec::new(),
+        }
+    }
+
     /// Builds the other run from `scenario` and its `journal`.
     pub fn other(self, scenario: &Scenario, journal: &[Entry]) -> Result<Other, Invalid> {
         let mut other =
             Scenario { journal: Vec::new(), moment: Bookmark::default(), ..scenario.clone() };
         match self {
-            Difference::Param { index, value } => _ = other.params.set(index, value),
+            Difference::Param { .. } | Difference::Range(_) => {
+                for (index, value) in self.params() {
+                    other.params.set(index, value);
+                }
+            }
             Difference::Seed(seed) => other.seed = seed,
             Difference::Without(..) => {}
             Difference::Algorithm(algorithm) => {
@@ -90,16 +106,14 @@ impl Difference {
 
     /// Creates a detector for the point where the runs diverge.
     pub fn watch(self) -> Watch {
-        match self {
-            Difference::Param { index, .. } => Watch::new(Some(index), true),
-            Difference::Seed(_) | Difference::Without(..) => Watch::new(None, true),
-            Difference::Algorithm(_) => Watch::new(None, false),
-        }
+        let ignored = self.params().into_iter().map(|(index, _)| index).collect();
+        Watch::new(ignored, !matches!(self, Difference::Algorithm(_)))
     }
 
-    /// Whether an intervention sets the param in which the runs differ.
+    /// Whether an intervention sets a param in which the runs differ.
     pub fn is_about(self, what: &Intervention) -> bool {
-        matches!((self, what), (Difference::Param { index, .. }, Intervention::Do(Choice::Param { index: turned, .. })) if index == *turned)
+        let Intervention::Do(Choice::Param { index: turned, .. }) = what else { return false };
+        self.params().iter().any(|(index, _)| index == turned)
     }
 
     /// Translates an intervention from `here` to `there`; `None` if it has no equivalent.

@@ -20,8 +20,8 @@ pub struct Parting {
 /// Detects where two runs diverge.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Watch {
-    /// A param whose changes apply to only one run.
-    ignored: Option<u16>,
+    /// The params whose changes apply to only one run.
+    ignored: Vec<u16>,
     /// Whether states of the one can be compared with those of the other.
     alike: bool,
     /// The divergence, once found.
@@ -29,14 +29,14 @@ pub struct Watch {
 }
 
 impl Watch {
-    /// `alike` means that both runs use the same algorithm. Changes to the param `ignored` do not
+    /// `alike` means that both runs use the same algorithm. Changes to the params `ignored` do not
     /// count as a divergence.
-    pub fn new(ignored: Option<u16>, alike: bool) -> Self {
+    pub fn new(ignored: Vec<u16>, alike: bool) -> Self {
         Watch { ignored, alike, parting: None }
     }
 
     fn is_ignored(&self, event: &Event) -> bool {
-        matches!(&event.what, Intervention::Do(Choice::Param { index, .. }) if Some(*index) == self.ignored)
+        matches!(&event.what, Intervention::Do(Choice::Param { index, .. }) if self.ignored.contains(index))
     }
 
     /// Compares what has just happened in both, or in one of them.

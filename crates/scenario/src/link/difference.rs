@@ -14,13 +14,13 @@ pub(super) enum RawDifference {
 }
 
 impl RawDifference {
-    /// `None` for a move that is left out, which is a [`RawWithout`].
+    /// `None` for a range, or a move that is left out. Those have sections of their own.
     pub fn of(difference: Difference) -> Option<Self> {
         match difference {
             Difference::Param { index, value } => Some(RawDifference::Param { index, value }),
             Difference::Algorithm(algorithm) => Some(RawDifference::Algorithm(algorithm)),
             Difference::Seed(seed) => Some(RawDifference::Seed(seed)),
-            Difference::Without(..) => None,
+            Difference::Range(_) | Difference::Without(..) => None,
         }
     }
 
@@ -53,9 +53,9 @@ impl RawWithout {
 
 /// Checks that a run can differ from `scenario` in this way.
 pub(super) fn validate(difference: Difference, scenario: &Scenario) -> Result<(), Invalid> {
-    if let Difference::Param { index, .. } = difference
-        && usize::from(index) >= scenario.params.values().len()
-    {
+    let is_unknown =
+        |(index, _): &(u16, i64)| usize::from(*index) >= scenario.params.values().len();
+    if let Some((index, _)) = difference.params().into_iter().find(is_unknown) {
         return Err(Invalid::Param(format!(
             "It compares param number {index}, which this algorithm does not have."
         )));

@@ -19,6 +19,8 @@ const ORIGIN: u8 = 1;
 const WITHOUT: u8 = 2;
 /// [`RawReading`].
 const READING: u8 = 3;
+/// The ends of a [`Difference::Range`], in place of a [`DIFFERENCE`].
+const RANGE: u8 = 4;
 /// The pairs of [`Renames`]: `Vec<(usual name, name)>`.
 const NAMES: u8 = 5;
 
@@ -53,6 +55,9 @@ pub(super) fn encode(
     if let Some(Origin { anchor, passage, paragraph, .. }) = origin {
         sections.push((READING, bytes_of(&RawReading { anchor, passage, paragraph })));
     }
+    if let Some(Difference::Range(ends)) = difference {
+        sections.push((RANGE, bytes_of(&ends)));
+    }
     if !names.is_empty() {
         sections.push((NAMES, bytes_of(&names.pairs())));
     }
@@ -69,8 +74,9 @@ pub(super) fn decode(raw: RawSections<'_>) -> Result<Sections<'_>, LinkError> {
     for (tag, bytes) in raw {
         match tag {
             DIFFERENCE => sections.difference = Some(RawDifference::into_difference(whole(bytes)?)),
-            WITHOUT if sections.difference.is_some() => return Err(LinkError::Damaged),
+            WITHOUT | RANGE if sections.difference.is_some() => return Err(LinkError::Damaged),
             WITHOUT => sections.difference = Some(RawWithout::into_difference(whole(bytes)?)),
+            RANGE => sections.difference = Some(Difference::Range(whole(bytes)?)),
             ORIGIN => sections.origin = Some(whole(bytes)?),
             READING => sections.reading = whole(bytes)?,
             NAMES => sections.names = Renames::checked(whole(bytes)?).ok_or(LinkError::Damaged)?,

@@ -29,7 +29,7 @@ params! {
     pub TTL = ttl_ms("Time to live (TTL)"): 200..=60_000 ms, default 1_500;
 
     /// The least time between reading and writing.
-    WORK_MIN = work_min_ms("Shortest work"): 0..=60_000 ms, default 400;
+    pub WORK_MIN = work_min_ms("Shortest work"): 0..=60_000 ms, default 400;
 
     /// The most time between reading and writing.
     pub WORK_MAX = work_max_ms("Longest work"): 0..=60_000 ms, default 400;

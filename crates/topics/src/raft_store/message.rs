@@ -1,7 +1,7 @@
 //! What clients and servers say to each other, in types and in words.
 
 use super::RaftMessage;
-use super::request::Request;
+use super::request::{Command, Request};
 use crate::joined;
 use crate::leader_election::raft::Term;
 use engine::sim::{MessageKind, Messages, NodeId, Tone, capital};
@@ -75,8 +75,8 @@ impl Messages for Message {
     }
     fn label(&self) -> String {
         match self {
-            Message::Raft(message) => match message.only_op().and_then(Request::decode) {
-                Some(request) => format!("Log: {}", request.command.words()),
+            Message::Raft(message) => match message.only_op().and_then(Command::decode) {
+                Some(command) => format!("Log: {}", command.words()),
                 None => message.label(),
             },
             Message::Request(request) => capital(&request.command.words()),

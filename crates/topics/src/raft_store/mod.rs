@@ -1,6 +1,6 @@
 //! A key-value store on Raft: Ongaro, "Consensus: Bridging Theory and Practice", 2014, §6.2 to §6.4.
 //!
-//! Nodes 0 to 2 are servers, and run lesson 8's Raft rule for rule. Nodes 3 and 4 are clients.
+//! The last two nodes are clients. The others are servers, and run lesson 8's Raft rule for rule.
 //! Left out: sessions that expire, snapshots, and reads at followers.
 //!
 //! - `request`, `message`, `params`: what there is.
@@ -38,11 +38,13 @@ type RaftTimer = <Raft as Protocol>::Timer;
 
 type Cx<'a> = Context<'a, Store>;
 
-/// With three, a leader and any one follower are a majority. `reads` relies on that.
-const SERVERS: u16 = 3;
 /// A log entry has one bit for its client.
 const CLIENTS: usize = 2;
-const NODES: u16 = SERVERS + CLIENTS as u16;
+
+/// How many of these nodes are servers. That is also the number of the first client.
+const fn servers(nodes: u16) -> u16 {
+    nodes - CLIENTS as u16
+}
 
 static STORE: Erased<Store> = Erased::new();
 
@@ -55,10 +57,10 @@ pub const TOPIC: Topic = Topic {
             id: "raft-store",
             name: "Key-value store on Raft",
             source: "Ongaro, Consensus: Bridging Theory and Practice, 2014, sections 6.2 to 6.4",
-            summary: "Three servers apply the same log. Clients retry under an id, and the leader has four ways to answer a read.",
+            summary: "The servers apply the same log. Clients retry under an id, and the leader has four ways to answer a read.",
             algorithm: &STORE,
             workload: Some(Workload::Clients(&history::EXPORT)),
-            nodes: (NODES, NODES, NODES),
+            nodes: (5, 5, 7),
             network: Conditions::faultless(Latency::Uniform(20_000, 40_000)),
         },
         crate::raft_seat::ENTRY,
@@ -139,7 +141,11 @@ impl Protocol for Store {
     const EVENTS_VERSION: u16 = 5;
 
     fn blank_disk(env: &Env<'_>) -> Disk {
-        if env.me.0 < SERVERS { Disk::Server(ServerDisk::default()) } else { Disk::Client(0) }
+        if env.me.0 < servers(env.nodes) {
+            Disk::Server(ServerDisk::default())
+        } else {
+            Disk::Client(0)
+        }
     }
     fn on_start(disk: &mut Disk, cx: &mut Cx<'_>) -> Memory {
         match disk {

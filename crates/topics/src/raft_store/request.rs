@@ -1,6 +1,6 @@
 //! What a client asks, and how that fits into the 16 bits of an entry of Raft's log.
 
-use super::SERVERS;
+use super::servers;
 use crate::leader_election::raft::Op;
 use engine::sim::{self, ArgumentKind, Commands, NodeId};
 
@@ -59,6 +59,13 @@ impl Command {
         Ok(Command { key, writes })
     }
 
+    /// What an entry asks for; `None` for a leader's empty one.
+    pub fn decode(op: Op) -> Option<Self> {
+        let Op::Write(bits) = op else { return None };
+        let writes = Some((bits & 0xf) as u8).filter(|value| *value != 0);
+        Some(Command { key: usize::from((bits >> 4) & 1), writes })
+    }
+
     pub fn key_name(self) -> &'static str {
         KEYS[self.key]
     }
@@ -81,26 +88,25 @@ pub struct Request {
 }
 
 impl Request {
-    /// 0 for client A, and 1 for B.
-    pub fn session(self) -> usize {
-        usize::from(self.client.0 - SERVERS)
+    /// 0 for client A, and 1 for B, in a cluster of so many nodes.
+    pub fn session(self, nodes: u16) -> usize {
+        usize::from(self.client.0 - servers(nodes))
     }
 
     /// From the highest bit: 10 for the serial, 1 for the client, 1 for the key, and 4 for the
     /// value, which is 0 in a read.
-    pub fn encode(self) -> u16 {
+    pub fn encode(self, nodes: u16) -> u16 {
         let Command { key, writes } = self.command;
         (self.serial << 6)
-            | ((self.session() as u16) << 5)
+            | ((self.session(nodes) as u16) << 5)
             | ((key as u16) << 4)
             | u16::from(writes.unwrap_or(0))
     }
 
     /// `None` for a leader's empty entry.
-    pub fn decode(op: Op) -> Option<Self> {
+    pub fn decode(op: Op, nodes: u16) -> Option<Self> {
         let Op::Write(bits) = op else { return None };
-        let writes = Some((bits & 0xf) as u8).filter(|value| *value != 0);
-        let command = Command { key: usize::from((bits >> 4) & 1), writes };
-        Some(Request { client: NodeId(SERVERS + ((bits >> 5) & 1)), serial: bits >> 6, command })
+        let client = NodeId(servers(nodes) + ((bits >> 5) & 1));
+        Some(Request { client, serial: bits >> 6, command: Command::decode(op)? })
     }
 }

@@ -7,7 +7,9 @@ use crate::sim::{Intervention, ParamKind, Timeline};
 use crate::ui::widgets::controls::{Slider, pick};
 use crate::ui::widgets::markup::{button, emits, note};
 use presenter::action::{Action, Comparing, Side};
-use presenter::controller::comparison::{SplitView, first_difference, last_value, table};
+use presenter::controller::comparison::{
+    SplitView, first_difference, last_value, moved_range, proposed, table,
+};
 use presenter::run::Run;
 use presenter::time::format_time;
 use presenter::units::Unit;
@@ -46,12 +48,22 @@ fn section(id: &'static str, title: &'static str, body: Html) -> Html {
 fn offers(run: &Run) -> Vec<(String, Difference)> {
     let timeline = run.timeline();
     let mut offers = Vec::new();
-    for (index, spec) in (0u16..).zip(timeline.setup().algorithm.params()) {
+    let specs = timeline.setup().algorithm.params();
+    let range = timeline.setup().algorithm.tuning().range;
+    for (index, spec) in (0u16..).zip(specs) {
         let now = last_value(&timeline, index);
+        if let Some(range) = range.filter(|range| [range.least, range.most].contains(&index)) {
+            if index == range.least {
+                let ends = (now, last_value(&timeline, range.most));
+                let moved = moved_range(specs, range, ends, proposed(spec, now));
+                offers.push((range.label.to_owned(), moved));
+            }
+            continue;
+        }
         let (value, is_switch) = match spec.kind {
             ParamKind::Rule(_) | ParamKind::Toggle => (1 - now, true),
             ParamKind::Choice(_) => (i64::from(now == 0), false),
-            ParamKind::Range { min, max, .. } => (if now == max { min } else { max }, false),
+            ParamKind::Range { .. } => (proposed(spec, now), false),
         };
         let words = if is_switch {
             format!("{}: {}", spec.label, value_in_words(Some(spec), value))
@@ -73,7 +85,8 @@ fn offers(run: &Run) -> Vec<(String, Difference)> {
 fn is_same_thing(a: Difference, b: Difference) -> bool {
     match (a, b) {
         (Difference::Param { index, .. }, Difference::Param { index: other, .. }) => index == other,
-        (Difference::Seed(_), Difference::Seed(_)) => true,
+        (Difference::Seed(_), Difference::Seed(_))
+        | (Difference::Range(_), Difference::Range(_)) => true,
         (a, b) => a == b,
     }
 }
@@ -81,7 +94,10 @@ fn is_same_thing(a: Difference, b: Difference) -> bool {
 /// Whether another run would differ in it.
 fn differs(run: &Run, difference: Difference) -> bool {
     match difference {
-        Difference::Param { index, value } => last_value(&run.timeline(), index) != value,
+        Difference::Param { .. } | Difference::Range(_) => {
+            let params = difference.params();
+            params.into_iter().any(|(index, value)| last_value(&run.timeline(), index) != value)
+        }
         Difference::Algorithm(algorithm) => algorithm != run.scenario.algorithm,
         Difference::Seed(seed) => seed != run.scenario.seed,
         Difference::Without(..) => difference.applies_to(&run.timeline().branch().journal),
@@ -103,7 +119,7 @@ fn choose(props: &PanelsProps) -> Html {
     });
     let begin = Action::Compare(Comparing::Begin(wanted));
     let help = match wanted {
-        Difference::Param { index, .. } => run
+        Difference::Param { index, .. } | Difference::Range([(index, _), _]) => run
             .timeline()
             .setup()
             .algorithm
@@ -130,6 +146,7 @@ fn value(props: &PanelsProps, difference: Difference) -> Html {
     let (index, value) = match difference {
         Difference::Param { index, value } => (Some(index), value),
         Difference::Seed(seed) => (None, i64::try_from(seed).unwrap_or(SEED_MAX)),
+        Difference::Range(ends) => return range(props, ends).unwrap_or_default(),
         Difference::Algorithm(_) | Difference::Without(..) => return Html::default(),
     };
     let onset = props.act.reform(move |value: i64| {
@@ -162,6 +179,28 @@ fn value(props: &PanelsProps, difference: Difference) -> Html {
     };
     let (number_format, unit) = Unit::labeled(unit).displayed();
     html! { <Slider label="In the other run" {value} {min} {max} {step} {number_format} {unit} {onset}/> }
+}
+
+/// The controls for a range. Its lower end moves the whole of it, and its upper end only itself.
+fn range(props: &PanelsProps, ends: [(u16, i64); 2]) -> Option<Html> {
+    let algorithm = props.run.timeline().setup().algorithm;
+    let range = algorithm.tuning().range?;
+    let specs = algorithm.params();
+    let slider = |label: &'static str, (index, value): (u16, i64), onset: Callback<i64>| {
+        let ParamKind::Range { min, max, step, unit } = specs.get(usize::from(index))?.kind else {
+            return None;
+        };
+        let (number_format, unit) = Unit::labeled(unit).displayed();
+        Some(html! { <Slider {label} {value} {min} {max} {step} {number_format} {unit} {onset}/> })
+    };
+
+    let [least, most] = ends;
+    let differ = props.act.reform(|difference| Action::Compare(Comparing::Differ(difference)));
+    let on_least = differ.reform(move |value| moved_range(specs, range, (least.1, most.1), value));
+    let on_most = differ.reform(move |value| Difference::Range([least, (most.0, value)]));
+    Some(
+        html! { <>{ slider("In the other run, from", least, on_least)? }{ slider("To", most, on_most)? }</> },
+    )
 }
 
 /// The results of both runs.

@@ -2,7 +2,9 @@
 
 use super::thousand::Asked;
 use crate::run::Run;
-use engine::sim::{Choice, Intervention, ParamKind, Timeline};
+use crate::units::param_in_words;
+use engine::sim::tuning::{Changed, ParamRange, Settings};
+use engine::sim::{Choice, Intervention, ParamKind, ParamSpec, Timeline, World};
 use scenario::compare::Difference;
 use std::rc::Rc;
 
@@ -31,6 +33,61 @@ pub fn first_difference(run: &Run) -> Difference {
         Some((index, _)) => Difference::Param { index, value: 1 - last_value(&timeline, index) },
         None => Difference::Seed(run.scenario.seed.wrapping_add(1)),
     }
+}
+
+/// The value that the page proposes for a number: twice the present one, or else an end of its scale.
+pub fn proposed(spec: &ParamSpec, now: i64) -> i64 {
+    let ParamKind::Range { min, max, .. } = spec.kind else { return now };
+    let candidates = [now.saturating_mul(2), max, min].into_iter();
+    candidates.filter(|value| spec.admits(*value)).find(|value| *value != now).unwrap_or(now)
+}
+
+/// A range whose lower end has moved from the first of these `ends` to `least`. The upper end keeps its
+/// proportion as far as its scale allows, or its distance if the range began at 0.
+pub fn moved_range(
+    specs: &[ParamSpec],
+    range: ParamRange,
+    (from, to): (i64, i64),
+    least: i64,
+) -> Difference {
+    let most = (to * least).checked_div(from).unwrap_or(to + least).max(least);
+    let most = match specs[usize::from(range.most)].kind {
+        ParamKind::Range { max, .. } => most.min(max),
+        _ => most,
+    };
+    Difference::Range([(range.least, least), (range.most, most)])
+}
+
+/// "Election timeout: 1 s to 2 s"; `None` if the algorithm has no range.
+pub fn range_in_words(world: &World) -> Option<String> {
+    let range = world.algorithm().tuning().range?;
+    let end = |index: u16| {
+        param_in_words(&world.algorithm().params()[usize::from(index)], world.params().value(index))
+    };
+    Some(format!("{}: {} to {}", range.label, end(range.least), end(range.most)))
+}
+
+/// Refuses a difference whose run makes no sense: with an inverted range, or with a value that Settings
+/// would refuse.
+pub fn check_difference(timeline: &Timeline, difference: Difference) -> Result<(), String> {
+    let setup = timeline.setup();
+    let tuning = setup.algorithm.tuning();
+    let mut settings = Settings::new(setup.nodes, setup.params.clone());
+    for (index, value) in difference.params() {
+        settings.params.set(index, value);
+    }
+
+    for (index, _) in difference.params() {
+        if let Some(ParamRange { least, most, .. }) = tuning.range
+            && [least, most].contains(&index)
+            && settings.params.value(least) > settings.params.value(most)
+        {
+            let label = |index: u16| setup.algorithm.params()[usize::from(index)].label;
+            return Err(format!("“{}” can't be less than “{}”.", label(most), label(least)));
+        }
+        (tuning.fit)(&mut settings.clone(), Changed::Param(index))?;
+    }
+    Ok(())
 }
 
 /// A param's value after the whole journal, including future entries.

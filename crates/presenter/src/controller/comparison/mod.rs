@@ -6,7 +6,9 @@ mod split;
 pub mod table;
 mod thousand;
 
-pub use choice::{Compare, first_difference, last_value};
+pub use choice::{
+    Compare, check_difference, first_difference, last_value, moved_range, proposed, range_in_words,
+};
 pub use split::SplitView;
 pub use thousand::Asked;
 

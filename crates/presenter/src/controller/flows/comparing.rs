@@ -1,7 +1,7 @@
 //! What the Compare panel and the other run's side ask for.
 
 use crate::action::{Action, Comparing, Side, Tab};
-use crate::controller::comparison::in_both;
+use crate::controller::comparison::{check_difference, in_both};
 use crate::controller::experiment::Cause;
 use crate::controller::open_run::OpenRun;
 use lessons::views::breach_moments;
@@ -32,6 +32,7 @@ impl Controller {
             Comparing::Begin(_) | Comparing::BeginFix(_) | Comparing::Measure(..)
                 if self.session.run.replay.is_some() => {}
             Comparing::Begin(difference) => {
+                check_difference(&self.session.run.timeline.borrow(), difference)?;
                 self.session.shown_fix = None;
                 self.begin_comparison(difference)?;
             }

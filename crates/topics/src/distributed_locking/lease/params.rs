@@ -27,4 +27,5 @@ params! {
 pub const TUNING: Tuning = Tuning::new(&[SIZE, "ttl_ms", "work_min_ms", "work_max_ms"])
     .counting("client", "clients", 2)
     .with_live(&["work_min_ms", "work_max_ms", "repeat", "renew"])
+    .with_range("Time to work", job::WORK_MIN, job::WORK_MAX)
     .with_fit(job::fit);

@@ -45,4 +45,5 @@ pub const TUNING: Tuning =
     Tuning::new(&[SIZE, "ttl_ms", "work_min_ms", "work_max_ms", "drift_percent"])
         .counting("master", "masters", CLIENTS + 1)
         .with_live(&["work_min_ms", "work_max_ms", "repeat"])
+        .with_range("Time to work", job::WORK_MIN, job::WORK_MAX)
         .with_fit(job::fit);

@@ -29,7 +29,8 @@ params! {
     /// deposes nobody when it returns.
     pub PRE_VOTE = pre_vote("Pre-vote"): toggle;
 
-    /// A leader that has not heard from a majority for the longest election timeout steps down.
+    /// Once in every longest election timeout, a leader checks that a majority has answered since
+    /// its last check, and steps down if not. That takes one to two such timeouts.
     pub CHECK_QUORUM = check_quorum("Leader checks its quorum"): toggle;
 
     /// How a leader finds the last entry that it shares with a follower: each try goes back by one
@@ -80,6 +81,7 @@ pub(super) const TUNING: Tuning =
             "backtrack",
             "noop_on_election",
         ])
+        .with_range("Election timeout", ELECTION_TIMEOUT_MIN, ELECTION_TIMEOUT_MAX)
         .with_fit(fit);
 
 fn fit(settings: &mut Settings, changed: Changed) -> Result<(), String> {

@@ -2,7 +2,7 @@
 
 use crate::raft_store::message::Message;
 use crate::raft_store::request::{Command, Request, SERIAL_MAX, Serial};
-use crate::raft_store::{Cx, SERVERS, Timer};
+use crate::raft_store::{Cx, Timer, servers};
 use engine::sim::{CommandId, NodeId, Outcome};
 
 /// About twice what a write takes.
@@ -32,7 +32,7 @@ impl Client {
     pub fn retry(&mut self, cx: &mut Cx<'_>) {
         cx.rule("retry under the same id");
         cx.say(|| "no answer came, so I ask the next server".to_owned());
-        self.server = NodeId((self.server.0 + 1) % SERVERS);
+        self.server = NodeId((self.server.0 + 1) % servers(cx.nodes()));
         self.send(cx);
     }
 

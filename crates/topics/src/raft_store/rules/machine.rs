@@ -17,7 +17,7 @@ impl Machine {
         cx.rule("apply a request once");
         let stored = &mut self.values[request.command.key];
         let Some(value) = request.command.writes else { return *stored };
-        let latest = &mut self.sessions[request.session()];
+        let latest = &mut self.sessions[request.session(cx.nodes())];
         if request.serial <= *latest && cx.on(DEDUPLICATE) {
             cx.say(|| format!("request {} of node {} is a repeat", request.serial, request.client));
         } else {

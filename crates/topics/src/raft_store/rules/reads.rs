@@ -4,12 +4,14 @@
 //! read index, and no read has to remember one.
 
 use super::server::{Server, ServerDisk};
+use crate::common::quorum::majority;
 use crate::raft_store::message::{Message, Round};
 use crate::raft_store::params::{
     self, FROM_THE_QUESTION, LEASE, OWN_TERM_FIRST, Reads, WITHHOLD_VOTES,
 };
 use crate::raft_store::request::Request;
-use crate::raft_store::{CLIENTS, Cx, SERVERS, Timer};
+use crate::raft_store::{CLIENTS, Cx, Timer, servers};
+use engine::sim::sorted::SortedMap;
 use engine::sim::{NodeId, Params};
 
 /// What a leader keeps in order to answer reads. New in each term.
@@ -21,11 +23,44 @@ pub struct Reader {
     pub confirmed: u32,
     /// When its lease began, by its monotonic clock.
     pub lease_from_us: Option<i64>,
+    /// What single followers have confirmed beyond that.
+    ahead: SortedMap<NodeId, Confirmation>,
     /// Each client's read that waits, and the first round that began after it arrived.
     pub waiting: [Option<(Request, u32)>; CLIENTS],
 }
 
+/// The latest round that a follower has confirmed, and the beginning of the latest lease that it granted.
+#[derive(Clone, Copy, PartialEq, Hash, Debug, Default)]
+struct Confirmation {
+    round: u32,
+    lease_from_us: Option<i64>,
+}
+
+/// The greatest value that at least `count` of these reach.
+fn reached_by<T: Ord + Copy + Default>(count: usize, values: impl Iterator<Item = T>) -> T {
+    let mut values = Vec::from_iter(values);
+    values.sort_unstable();
+    values.len().checked_sub(count).map_or_else(T::default, |place| values[place])
+}
+
 impl Reader {
+    /// Takes a follower's word. A round or a lease counts once so many `followers` have given theirs
+    /// for it, or for a later one.
+    fn count(&mut self, follower: NodeId, round: Round, followers: usize) {
+        let own = self.ahead.get_or_insert_with(follower, Confirmation::default);
+        own.round = own.round.max(round.number);
+        own.lease_from_us = own.lease_from_us.max(round.lease_from_us);
+
+        let rounds = self.ahead.values().map(|own| own.round);
+        self.confirmed = self.confirmed.max(reached_by(followers, rounds));
+        let leases = self.ahead.values().map(|own| own.lease_from_us);
+        self.lease_from_us = self.lease_from_us.max(reached_by(followers, leases));
+
+        // Keeping what has counted already would only multiply the states of a search.
+        self.ahead
+            .retain(|_, own| own.round > self.confirmed || own.lease_from_us > self.lease_from_us);
+    }
+
     /// 0 if there is no lease.
     pub fn lease_left_us(&self, params: &Params, monotonic_us: i64) -> u64 {
         let from_us = self.lease_from_us.filter(|_| Reads::of(params) == Reads::Lease);
@@ -46,7 +81,7 @@ pub fn promise(disk: &mut ServerDisk, cx: &mut Cx<'_>) {
 impl Server<'_> {
     pub fn begin_read(&mut self, request: Request, cx: &mut Cx<'_>) {
         let reader = &mut self.memory.reader;
-        let waiting = &mut reader.waiting[request.session()];
+        let waiting = &mut reader.waiting[request.session(cx.nodes())];
         // A retry keeps its round. Otherwise a read starves if rounds take longer than retries.
         if waiting.is_none_or(|(known, _)| known != request) {
             *waiting = Some((request, reader.asked + 1));
@@ -65,7 +100,8 @@ impl Server<'_> {
             number: self.memory.reader.asked,
             lease_from_us: (Reads::of(cx.params()) == Reads::Lease).then(|| cx.monotonic_us()),
         };
-        for peer in cx.peers().filter(|peer| peer.0 < SERVERS) {
+        let servers = servers(cx.nodes());
+        for peer in cx.peers().filter(|peer| peer.0 < servers) {
             cx.send(peer, Message::Confirm(round));
         }
     }
@@ -91,8 +127,8 @@ impl Server<'_> {
         withholds
     }
 
-    /// The leader and this one follower are a majority.
-    pub fn on_confirmed(&mut self, mut round: Round, cx: &mut Cx<'_>) {
+    /// The leader needs a majority of the servers, and is one of them itself (§6.4).
+    pub fn on_confirmed(&mut self, follower: NodeId, mut round: Round, cx: &mut Cx<'_>) {
         if !self.memory.raft.is_leader() || round.term != self.disk.raft.current_term {
             return;
         }
@@ -102,8 +138,7 @@ impl Server<'_> {
             round.number = reader.asked;
             round.lease_from_us = round.lease_from_us.and(Some(cx.monotonic_us()));
         }
-        reader.confirmed = reader.confirmed.max(round.number);
-        reader.lease_from_us = reader.lease_from_us.max(round.lease_from_us);
+        reader.count(follower, round, usize::from(majority(servers(cx.nodes())) - 1));
         self.answer_reads(cx);
     }
 

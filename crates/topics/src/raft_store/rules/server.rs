@@ -6,7 +6,7 @@ use crate::leader_election::raft::{self, Index, Raft};
 use crate::raft_store::message::Message;
 use crate::raft_store::params::{self, Reads};
 use crate::raft_store::request::Request;
-use crate::raft_store::{Cx, RaftMessage, RaftStable, RaftTimer, RaftVolatile, SERVERS, Timer};
+use crate::raft_store::{Cx, RaftMessage, RaftStable, RaftTimer, RaftVolatile, Timer, servers};
 use engine::sim::{CommandId, Context, Node, NodeId, Protocol};
 
 #[derive(Clone, PartialEq, Hash, Debug, Default)]
@@ -32,7 +32,7 @@ pub struct Server<'a> {
 
 /// Runs a handler of Raft's. Its answers to clients are dropped: the state machine gives the real ones.
 fn with_raft(cx: &mut Cx<'_>, handler: &mut dyn FnMut(&mut Context<'_, Raft>)) {
-    cx.within(SERVERS, &params::of_raft(cx.params()), Message::Raft, handler);
+    cx.within(servers(cx.nodes()), &params::of_raft(cx.params()), Message::Raft, handler);
 }
 
 pub fn start(disk: &mut ServerDisk, cx: &mut Cx<'_>) -> ServerMemory {
@@ -53,7 +53,7 @@ impl Server<'_> {
             }
             Message::Request(request) => self.on_request(*request, cx),
             Message::Confirm(round) => self.confirm(from, *round, cx),
-            Message::Confirmed(round) => self.on_confirmed(*round, cx),
+            Message::Confirmed(round) => self.on_confirmed(from, *round, cx),
             Message::Answer(..) | Message::NotLeader(..) => {}
         }
     }
@@ -80,7 +80,7 @@ impl Server<'_> {
             cx.send(request.client, Message::NotLeader(request, self.memory.raft.leader));
         } else if request.command.writes.is_some() || Reads::of(cx.params()) == Reads::Log {
             let id = CommandId { client: request.client.0, k: request.serial.into() };
-            let command = raft::Command::Write(request.encode());
+            let command = raft::Command::Write(request.encode(cx.nodes()));
             self.step(cx, &|node, cx| Raft::on_command(node, id, &command, cx));
         } else {
             self.begin_read(request, cx);
@@ -109,7 +109,7 @@ impl Server<'_> {
     /// Only the leader that took a request answers it. After a change of leader, the client retries.
     fn execute(&mut self, index: Index, cx: &mut Cx<'_>) {
         let Some(entry) = self.disk.raft.log.entry(index) else { return };
-        let Some(request) = Request::decode(entry.op) else { return };
+        let Some(request) = Request::decode(entry.op, cx.nodes()) else { return };
         let value = self.memory.machine.apply(request, cx);
         if self.memory.raft.is_leader() && entry.term == self.disk.raft.current_term {
             cx.send(request.client, Message::Answer(request, value));

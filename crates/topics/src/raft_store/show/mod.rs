@@ -7,7 +7,7 @@ use super::rules::client::Client;
 use super::rules::server::{ServerDisk, ServerMemory};
 use super::spec::history::Calls;
 use super::spec::{self, facts};
-use super::{Disk, Memory, NODES, RaftTimer, SERVERS, Store, Timer};
+use super::{Disk, Memory, RaftTimer, Store, Timer, servers};
 use crate::common::roles;
 use crate::leader_election::raft::Raft;
 use engine::sim::scene::{Scene, Staging};
@@ -25,20 +25,21 @@ impl Observe for Store {
     const ASSUMPTIONS: &'static [Assumption] = spec::ASSUMPTIONS;
     const LIVENESS: &'static [Liveness] = spec::LIVENESS;
 
-    fn layout(_: u16, _: &Params) -> Layout {
+    fn layout(nodes: u16, _: &Params) -> Layout {
+        let servers = servers(nodes);
         // With a client on each side of server 0, no link runs behind a node.
-        let shape = Shape::Ring([0, SERVERS + 1, 2, 1, SERVERS].map(NodeId).into());
+        let ring = [0, servers + 1].into_iter().chain((1..servers).rev()).chain([servers]);
         Layout {
-            shape,
-            ..Layout::columns([SERVERS..NODES, 0..SERVERS]).with_talk_among(0..SERVERS)
+            shape: Shape::Ring(ring.map(NodeId).collect()),
+            ..Layout::columns([servers..nodes, 0..servers]).with_talk_among(0..servers)
         }
     }
-    fn clients(_: u16) -> Range<u16> {
-        SERVERS..NODES
+    fn clients(nodes: u16) -> Range<u16> {
+        servers(nodes)..nodes
     }
-    fn cast(_: u16, _: &Params) -> Cast {
+    fn cast(nodes: u16, _: &Params) -> Cast {
         const CAST: &[Actor] = &[Actor::numbered("server", Figure::Database), Actor::CLIENT];
-        Cast::new(CAST).times(0, SERVERS)
+        Cast::new(CAST).times(0, servers(nodes))
     }
     fn staging(_: u16, params: &Params) -> Staging {
         scene::staging(params)
@@ -96,7 +97,7 @@ impl Observe for Store {
         let mut reigns = roles::intervals(cluster.world(), trace, "Leadership", caption, |role| {
             role.kind == RoleKind::Leader
         });
-        reigns.lanes.truncate(SERVERS.into());
+        reigns.lanes.truncate(servers(cluster.nodes()).into());
         vec![Exhibit::Intervals(reigns)]
     }
 }

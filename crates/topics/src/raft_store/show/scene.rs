@@ -6,10 +6,10 @@ use crate::leader_election::raft::log::Term;
 use crate::leader_election::raft::show::scene::node_look;
 use crate::raft_store::message::Message;
 use crate::raft_store::params::{LEASE, Reads};
-use crate::raft_store::request::{KEYS, Request, VALUE_MAX};
+use crate::raft_store::request::{Command, KEYS, VALUE_MAX};
 use crate::raft_store::rules::server::{ServerDisk, ServerMemory};
 use crate::raft_store::spec::history::{Call, Calls};
-use crate::raft_store::{Disk, Memory, NODES, SERVERS, Store};
+use crate::raft_store::{Disk, Memory, Store, servers};
 use engine::sim::scene::{Board, Fill, Knob, Level, Piece, Scene, Seat, Seats, Slots, Staging};
 use engine::sim::{Cluster, NodeId, Params, Tone, Trace};
 
@@ -26,7 +26,8 @@ pub fn scene(cluster: &Cluster<'_, Store>, calls: &Calls, trace: &Trace, now_us:
     let has_leases = Reads::of(cluster.params()) == Reads::Lease;
     scene.flows = has_leases;
     let key = calls.all.last().map_or(0, |call| call.request.command.key);
-    for node in (0..SERVERS).map(NodeId) {
+    let servers = servers(cluster.nodes());
+    for node in (0..servers).map(NodeId) {
         let disk = cluster.disk(node).and_then(Disk::server);
         let memory = cluster.memory(node).and_then(Memory::server);
         let Some((disk, memory)) = disk.zip(memory) else { continue };
@@ -42,7 +43,7 @@ pub fn scene(cluster: &Cluster<'_, Store>, calls: &Calls, trace: &Trace, now_us:
     }
     let written = calls.all.iter().rev().find_map(|call| call.request.command.writes);
     let next = written.unwrap_or(0) % VALUE_MAX + 1;
-    for client in (SERVERS..NODES).map(NodeId) {
+    for client in (servers..cluster.nodes()).map(NodeId) {
         scene.harms.extend(wronged(calls, client).map(|words| (client, words)));
         let name = cluster.names().short(client);
         let write = asking(format!("{name} writes {next}"), client, "write").numbers([next.into()]);
@@ -80,9 +81,9 @@ fn stored(disk: &ServerDisk, memory: &ServerMemory, key: usize) -> Slots {
     let applied = Piece::new(0_u8, format!("{} = {value}", KEYS[key]), color(value));
     let log = &disk.raft.log;
     let unapplied = memory.raft.last_applied + 1..=log.last_index();
-    let logged = unapplied.filter_map(|index| Request::decode(log.entry(index)?.op));
-    let logged = logged.max_by_key(|request| request.command.writes.is_some());
-    let logged = logged.map(|Request { command, .. }| match command.writes {
+    let logged = unapplied.filter_map(|index| Command::decode(log.entry(index)?.op));
+    let logged = logged.max_by_key(|command| command.writes.is_some());
+    let logged = logged.map(|command| match command.writes {
         Some(value) => Piece::new(1_u8, format!("{} ← {value}", command.key_name()), color(value)),
         None => Piece::new(1_u8, command.words(), Tone::Neutral),
     });

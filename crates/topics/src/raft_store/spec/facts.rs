@@ -25,7 +25,8 @@ pub const ALL: &[Fact<Store>] = &[
     }),
     Fact::detail("read-held", "Node {node} can't answer a read yet.", |seen| {
         let (id, Message::Request(request)) = seen.delivered()? else { return None };
-        let (waiting, _) = seen.memory(id.to)?.server()?.reader.waiting[request.session()]?;
+        let (waiting, _) =
+            seen.memory(id.to)?.server()?.reader.waiting[request.session(seen.nodes())]?;
         (waiting == *request).then(|| Bindings::node(id.to))
     }),
     Fact::milestone(

@@ -2,7 +2,7 @@
 
 use crate::raft_store::message::Message;
 use crate::raft_store::request::{KEYS, Request};
-use crate::raft_store::{CLIENTS, Memory, SERVERS, Store};
+use crate::raft_store::{CLIENTS, Memory, Store, servers};
 use crate::run_history::{Change, Clients, Object, Recorder};
 use engine::sim::{Broken, NodeId, Transition};
 use judge::{Action, DataType, History, Model, Operation, Outcome, Value, consistency};
@@ -81,7 +81,7 @@ fn export(change: &Change<'_>, recorder: &mut Recorder) -> Option<()> {
 impl Calls {
     pub fn observe(&mut self, seen: &Transition<'_, Store>) -> Option<()> {
         let client = seen.actor()?;
-        let session = usize::from(client.0.checked_sub(SERVERS)?);
+        let session = usize::from(client.0.checked_sub(servers(seen.nodes()))?);
         let after = seen.memory(client).and_then(open);
         let before = std::mem::replace(&mut self.open[session], after);
         let (id, delivered) = seen.delivered().unzip();
@@ -94,15 +94,16 @@ impl Calls {
         let at = self.all.iter().rposition(|call| call.request == request)?;
         self.all[at].answer = Some(Answer { tick: self.ticks, value, server: id?.from });
         // Only the answer to a read can rule out the last order that explained the history.
-        if request.command.writes.is_none() && self.stale.is_none() && self.is_refused() {
+        if request.command.writes.is_none() && self.stale.is_none() && self.is_refused(seen.nodes())
+        {
             self.stale = Some(at);
         }
         Some(())
     }
 
-    fn is_refused(&self) -> bool {
+    fn is_refused(&self, nodes: u16) -> bool {
         let operation = |call: &Call| Operation {
-            process: call.request.session(),
+            process: call.request.session(nodes),
             key: call.request.command.key,
             action: action(call.request, call.answer.map(|answer| answer.value)),
             called: call.called.into(),

@@ -91,16 +91,31 @@ fn deaf_leader(world: &World) -> Option<&'static str> {
     leaders.any(|(id, ..)| is_deaf(id)).then_some("the leader is heard, but hears no majority")
 }
 
-/// "broadcastTime ≪ electionTimeout" (§5.6), with timeouts that chance can tell apart (§5.2).
-pub fn bad_timing(world: &World, params: &Params) -> Option<&'static str> {
+/// The longest latency that suits this range of election timeouts, in microseconds.
+pub fn trip_us_max((least_us, most_us): (u64, u64)) -> u64 {
+    least_us.min(most_us - least_us) / 5
+}
+
+/// What is wrong with the election timeouts, on any network.
+pub fn unfit_timeouts(params: &Params) -> Option<&'static str> {
     let (least_us, most_us) = election_timeout_us(params);
-    let trip_us = least_us.min(most_us - least_us) / 5;
-    let mut travelling = world.in_flight_unordered().filter(|flight| flight.ends_us != u64::MAX);
-    let slots = (0..world.nodes()).filter_map(|node| world.slot(NodeId(node)));
     if most_us - least_us < TIMEOUT_US_MIN.max(least_us / 2) {
         Some("the election timeouts are too much alike")
     } else if least_us < TIMEOUT_US_MIN.max(2 * params.us(HEARTBEAT)) {
         Some("the election timeout is too short for heartbeats and votes")
+    } else {
+        None
+    }
+}
+
+/// "broadcastTime ≪ electionTimeout" (§5.6), with timeouts that chance can tell apart (§5.2).
+pub fn bad_timing(world: &World, params: &Params) -> Option<&'static str> {
+    let (least_us, most_us) = election_timeout_us(params);
+    let trip_us = trip_us_max((least_us, most_us));
+    let mut travelling = world.in_flight_unordered().filter(|flight| flight.ends_us != u64::MAX);
+    let slots = (0..world.nodes()).filter_map(|node| world.slot(NodeId(node)));
+    if let Some(why) = unfit_timeouts(params) {
+        Some(why)
     } else if travelling.any(|flight| flight.ends_us - flight.sent_us > trip_us) {
         Some("messages take too long for the election timeout")
     } else if slots.flat_map(|slot| slot.timers()).any(|timer| timer.between_us.1 > most_us) {
