@@ -32,6 +32,7 @@ readerTest('a route shows its plan, and leads through its lessons and its practi
   const plan = page.locator('#route-interview:target');
   const titles = await plan.locator('ol a').allTextContents();
   const minutes = await plan.locator('.topic-note').last().textContent();
+  const diveMinutes = await plan.locator('li', { hasText: titles[8] }).locator('.topic-note').textContent();
   assert.equal(await page.evaluate(() => localStorage.getItem('faultline.route')), null);
 
   await plan.getByRole('link', { name: 'Take this route' }).click();
@@ -46,6 +47,7 @@ readerTest('a route shows its plan, and leads through its lessons and its practi
 
   const dive = page.locator('.fold[open]', { has: page.locator('#exercise-estimate') });
   assert.equal(await dive.locator('h2').textContent(), titles[8]);
+  assert.ok((await dive.locator('.fold-note').textContent()).startsWith(diveMinutes));
   await dive.getByRole('link', { name: `Next: ${titles[9]}` }).click();
   await page.waitForURL(/design-pay-once/);
   assert.equal(await page.locator('h1').textContent(), titles[9]);

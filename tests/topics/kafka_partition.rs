@@ -4,7 +4,8 @@ use crate::kit::played::bound;
 use crate::kit::{Inspect, Played, Run, crash, cut, heal, partition, restart, run, wipe};
 use faultline::check::schedule::Shape;
 use faultline::sim::free_play::Outcome;
-use faultline::sim::{Conditions, Latency};
+use faultline::sim::scene::{Drawing, Seat};
+use faultline::sim::{Conditions, Latency, NodeId};
 
 /// Faults over several of the partition's timeouts.
 pub const SHAPE: Shape = Shape { calm_from_us: 20_000_000, faults: 16, calls: 0, wipes: false };
@@ -43,6 +44,21 @@ fn the_last_in_sync_replica_is_awaited_unless_elections_are_unclean() {
     let played = run.set("unclean_leader_election", true).play_s(15);
     assert_eq!(elections(&played), ["2 unclean"]);
     played.happens("record-lost").happens("read-lost");
+}
+
+#[test]
+fn the_headline_counts_the_lost_records_that_are_not_drawn() {
+    let run = alone(three_brokers()).set("unclean_leader_election", true);
+    let mut played = run.at(12_000, crash(1)).at(12_000, heal()).play_s(12);
+    played.until_fact("record-lost");
+    let world = played.0.clock().world();
+    let scene = world.algorithm().scene(world, &played.0.record().trace, played.0.now_us());
+
+    let Some(Drawing::Log(row)) = scene.at(Seat::Node(NodeId(0))).next() else { panic!() };
+    let drawn = row.pieces.iter().filter(|piece| piece.under == "lost").count();
+    let says = &scene.headline.as_ref().unwrap().says;
+    let numbers = Vec::from_iter(says.split(' ').filter_map(|word| word.parse::<usize>().ok()));
+    assert!(says.ends_with("not in view") && numbers[0] == drawn + numbers[1], "{drawn}: {says}");
 }
 
 #[test]

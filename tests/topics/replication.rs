@@ -8,7 +8,7 @@ use crate::kit::{
     wipe,
 };
 use faultline::check::explorer::Network;
-use faultline::sim::{Choice, Conditions, Intervention, Latency, MessageId, NodeId, Outcome};
+use faultline::sim::{Choice, Conditions, Intervention, Latency, MessageId, NodeId, Outcome, Tone};
 use faultline::topics::replication::theory::{hashes_compared, stale_probability};
 
 fn steps(search: &Search) -> Option<usize> {
@@ -89,6 +89,12 @@ fn measured_reads_are_no_staler_than_the_formula_says() {
             assert_eq!(standing(&run, "reads-see-writes"), "W + R is not more than N: harm");
         }
     }
+}
+
+#[test]
+fn a_copy_is_red_also_behind_the_writes_of_the_node_that_measures() {
+    let run = run("leaderless").set("measure", true).at(2_000, partition(&[0, 0, 1, 0, 0]));
+    assert_eq!(run.play_s(5).row("Copies", "Node 2").cells[0].tone, Tone::Bad);
 }
 
 #[test]

@@ -37,7 +37,7 @@ const FOR_AN_INTERVIEW: &[Practice] = &[
         title: "Back-of-the-envelope estimates",
         about: "Go from daily users to machines, with fresh numbers each time.",
         address: "lessons/21-queueing-theory/#back-of-the-envelope-estimates",
-        minutes: 15,
+        minutes: 7,
     },
     Practice {
         title: "Pay once",
@@ -319,6 +319,6 @@ mod tests {
         let html = section(&[], |_| Some(19)).into_string();
         assert_eq!(html.matches("<li data-lesson").count(), 20);
         assert_eq!(html.matches(">1 h 54 min<").count(), 2);
-        assert_eq!(html.matches(">3 h 37 min<").count(), 1, "eight lessons, and the practice");
+        assert_eq!(html.matches(">3 h 29 min<").count(), 1, "eight lessons, and the practice");
     }
 }

@@ -174,7 +174,13 @@ fn headline(
     for (claims, verb) in [(&ghost.acknowledged, "Acknowledged"), (&ghost.read, "Read")] {
         let lost = Vec::from_iter(claims.lost.iter().map(|(claim, _)| claim.serial));
         if claims.lost.iter().any(|(claim, _)| claim.offset >= shown.start) {
-            return Headline::harm(format!("{verb}, then lost: {}", in_words(&lost)));
+            let is_drawn =
+                |offset: &Offset| claims.lost.iter().any(|(claim, _)| claim.offset == *offset);
+            let hidden = match lost.len() - shown.clone().filter(is_drawn).count() {
+                0 => String::new(),
+                count => format!(", {count} not in view"),
+            };
+            return Headline::harm(format!("{verb}, then lost: {}{hidden}", in_words(&lost)));
         }
     }
 

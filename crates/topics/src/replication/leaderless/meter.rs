@@ -19,7 +19,7 @@ const PAUSE_US: u64 = 100_000;
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Meter {
     /// The write that the next read should see, and how many steps after its acknowledgment that is.
-    expects: Option<(Stamp, u32)>,
+    pub expects: Option<(Stamp, u32)>,
     /// For each number of steps: reads, and stale ones among them.
     pub reads: [(u32, u32); STEPS as usize],
 }

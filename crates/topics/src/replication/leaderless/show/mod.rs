@@ -7,7 +7,7 @@ use super::meter::{STEP_MS, STEPS};
 use super::params::{MEASURE, Quorums};
 use super::spec::ghost::{Ghost, value};
 use super::spec::{self, Seen, percent, quorums};
-use super::{Leaderless, Record, Request, Stable, Timer, Volatile, is_older};
+use super::{Leaderless, Record, Request, Stable, Timer, Volatile};
 use crate::common::letter::Letter;
 use crate::common::text;
 use crate::replication::theory::stale_probability;
@@ -112,7 +112,7 @@ fn copies(cluster: &Cluster<'_, Leaderless>, ghost: &Ghost) -> Ledger {
     let n = quorums(cluster).n;
     let cell = |record: Option<Record>, hint: String| {
         let Some(record) = record else { return Cell::new("–").hint("nothing yet") };
-        let is_old = is_older(Some(record), ghost.acknowledged);
+        let is_old = ghost.is_outdated(record);
         let (ms, node, _) = record.stamp;
         let cell = Cell::new(record.value).corner(format!("{ms} ms")).hint(format!(
             "{}, written at {ms} ms by the clock of node {node}{hint}",

@@ -1,7 +1,7 @@
 //! What clients were told, over all of a run: which write a read has to see. One write replaces
 //! another if it begins after that one was acknowledged or read, whatever their timestamps say.
 
-use crate::replication::leaderless::{Answered, Leaderless, Record, is_older, newer};
+use crate::replication::leaderless::{Answered, Leaderless, Record, Stamp, is_older, newer};
 use engine::sim::sorted::SortedMap;
 use engine::sim::{Broken, Choice, Cluster, CommandId, NodeId, Transition};
 
@@ -10,6 +10,8 @@ use engine::sim::{Broken, Choice, Cluster, CommandId, NodeId, Transition};
 pub struct Ghost {
     /// The acknowledged write with the latest timestamp: the one that copies converge to.
     pub acknowledged: Option<Record>,
+    /// The latest timestamp that was acknowledged to the node that measures.
+    measured: Option<Stamp>,
     /// All writes that a client knows of, by an acknowledgement or a read, in that order.
     told: Vec<Record>,
     /// Those of them that only reads have shown.
@@ -44,7 +46,9 @@ impl Ghost {
             self.open.insert(*id, (self.told.len(), self.replaced));
         }
         let Some(node) = seen.actor() else { return };
-        let Some(answered) = seen.memory(node).and_then(|memory| memory.answered) else { return };
+        let Some(memory) = seen.memory(node) else { return };
+        self.measured = self.measured.max(memory.meter.expects.map(|(stamp, _)| stamp));
+        let Some(answered) = memory.answered else { return };
         let Answered { client, is_write, quorum, record } = answered;
         let Some((told, replaced)) = self.open.remove(&client) else { return };
         if is_write {
@@ -78,6 +82,11 @@ impl Ghost {
     /// The write with the latest timestamp that any client knows of.
     pub fn latest_known(&self) -> Option<Record> {
         self.only_read.iter().fold(self.acknowledged, |latest, read| newer(latest, Some(*read)))
+    }
+
+    /// Whether a copy has an earlier timestamp than an acknowledged write, whoever made that.
+    pub fn is_outdated(&self, copy: Record) -> bool {
+        is_older(Some(copy), self.acknowledged) || Some(copy.stamp) < self.measured
     }
 
     /// Whether that write was acknowledged.
