@@ -65,6 +65,8 @@ fn every_main_number_gives_a_run_with_work_at_its_least_a_middle_and_its_greates
     in_each_lesson(|slug| {
         let mut complaints = Vec::new();
         let mut page = Page::of_sandbox(slug);
+        // With a long timeout, the first event comes after the run has begun to go on by itself.
+        page.looks_away = false;
         for preset in page.presets() {
             let choose = || Action::Algorithm(preset.id.clone());
             page.act(choose());

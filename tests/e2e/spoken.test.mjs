@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { playFrames, playFramesUntil, withFramesHeld } from './frames.mjs';
 import { eventually, readerTest } from './harness.mjs';
-import { control, isThere, key, menu, openLesson, openTool, stage } from './lesson.mjs';
+import { control, isThere, menu, openLesson, openTool, stage } from './lesson.mjs';
 import { bets, experiment, openRun } from './text.mjs';
 
 const announced = (page, words) => page.locator('#announcer p', { hasText: words });
@@ -54,7 +54,7 @@ readerTest('a drawing is announced once when its run goes on, without a pause', 
   const summary = page.locator('.pg-stage [data-says]', { hasText: /sent a message at/ });
 
   await withFramesHeld(page, async () => {
-    await key(page, 'Play').click();
+    await control(page, '0 sends to 1').click();
     await playFramesUntil(page, 'the run goes on', () => isThere(page.locator('[data-going-on]')));
     await playFramesUntil(page, 'the summary is announced', () => isThere(announced(page, /sent a message at/)));
     const said = await summary.textContent();

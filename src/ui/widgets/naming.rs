@@ -9,7 +9,12 @@ pub fn name(words: &str, face: &[VNode]) -> String {
     for part in face {
         read(part, &mut shown);
     }
-    if plain(words).contains(&plain(&shown)) {
+    with_shown(words, &shown)
+}
+
+/// The same, given the text that is `shown`. A face hides that if its parts are components, as pieces are.
+pub fn with_shown(words: &str, shown: &str) -> String {
+    if plain(words).contains(&plain(shown)) {
         return words.to_owned();
     }
     format!("{words}, shown as “{}”", shown.trim_end())

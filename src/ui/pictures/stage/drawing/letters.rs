@@ -173,7 +173,9 @@ fn one(letter: &Placed, is_tab_stop: bool, pen: &Pen<'_>) -> Html {
     let words = pen.picture.message(*id).map(|message| format!("{verb}{}", message.mark.words));
     let shape = Area::around(Point::default(), body.width(), body.height());
     let face = piece::all(piece.iter().map(|piece| (piece, shape)), Form::Box);
-    let words = words.map(|words| naming::name(&words, std::slice::from_ref(&face)));
+    let shown =
+        String::from_iter(piece.iter().map(|piece| format!("{} {}", piece.text, piece.under)));
+    let words = words.map(|words| naming::with_shown(&words, &shown));
     html! {
         <g key={thing::name(Selected::Message(*id))} class="msg letter" transform={translate(body.middle())} data-id={name.clone()}
             data-buried={piece.is_none().then_some("")} data-stuck={awaits_repair(*id, pen).then_some("")}
