@@ -175,19 +175,15 @@ fn area_of(target: &Target, scene: &Element) -> Option<Area> {
     Some(Area::around(area.middle(), side(area.width()), side(area.height())))
 }
 
-/// A ring around a target, with its verb on a tag below it, or above where there is no room. The
-/// tag steps aside for a person.
+/// A ring around a target, with its verb on a tag below it, or above where there is no room or a person.
 fn mark(around: Area, verb: &str, whole: Area, people: &[Area]) -> Html {
     let (text, height) = TAG;
-    let is_below = around.bottom + 2.0 * height < whole.bottom;
-    let y = if is_below { around.bottom + height / 2.0 - 4.0 } else { around.top - height / 2.0 };
     let size = (text_width(verb, text) + 24.0, height);
-    let mut tag = whole.fit(Point::new(around.middle().x, y), size);
-    if let Some(person) = people.iter().find(|person| is_below && person.meets(&tag)) {
-        let is_at_left = person.middle().x < whole.middle().x;
-        let aside = if is_at_left { person.right - tag.left } else { person.left - tag.right };
-        tag = tag.shifted(Point::new(aside, 0.0));
-    }
+    let tag_at = |y| whole.fit(Point::new(around.middle().x, y), size);
+    let below = tag_at(around.bottom + height / 2.0 - 4.0);
+    let has_room = around.bottom + 2.0 * height < whole.bottom
+        && people.iter().all(|person| !person.meets(&below));
+    let tag = if has_room { below } else { tag_at(around.top - height / 2.0) };
     let radius =
         (around.height() / 2.0).min(if around.width() > SIDE_MIN { 14.0 } else { SIDE_MIN });
 
