@@ -16,7 +16,7 @@ const USED_BY_THE_TESTS: [&str; 3] = ["00-", "08-", "12-"];
 /// The exercises use the formulas of lessons that are left out.
 const NO_FAMILIES: &str = "/// None.\npub static FAMILIES: &[&crate::Family] = &[];\n";
 /// Tests of all lessons together, of their exercises, or of one that the copy lacks.
-const OF_THE_WHOLE_PATH: [&str; 9] = [
+const OF_THE_WHOLE_PATH: [&str; 10] = [
     "capstone::",
     "cores::every_core_but_the_exams",
     "endings::after_any_miss_the_solutions_switch",
@@ -25,6 +25,7 @@ const OF_THE_WHOLE_PATH: [&str; 9] = [
     "practice::a_wrong_answer",
     "practice::right_answers",
     "practice::what_is_overdue",
+    "stories::each_mistake",
     "what_if::",
 ];
 /// The tests of free play that go through every lesson. The others name theirs.
