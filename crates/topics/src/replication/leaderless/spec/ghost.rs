@@ -84,7 +84,7 @@ impl Ghost {
         self.only_read.iter().fold(self.acknowledged, |latest, read| newer(latest, Some(*read)))
     }
 
-    /// Whether a copy has an earlier timestamp than an acknowledged write, whoever made that.
+    /// Whether a copy has an earlier timestamp than an acknowledged write, also a measured one.
     pub fn is_outdated(&self, copy: Record) -> bool {
         is_older(Some(copy), self.acknowledged) || Some(copy.stamp) < self.measured
     }
