@@ -1,8 +1,8 @@
 //! The key-value store on Raft: its ways to read, its retries, and the runs that try its rules.
 
 use crate::kit::{
-    Act, Inspect, Played, Run, ask, crash, cut, drift, entry, hold, jump, pause, release, resume,
-    run,
+    Act, Inspect, Played, Run, ask, crash, cut, drift, entry, heal, hold, jump, partition, pause,
+    release, resume, run,
 };
 use faultline::check::schedule::Shape;
 use faultline::sim::scene::{Drawing, Fill, Seat};
@@ -214,10 +214,32 @@ fn of_five_servers_a_leader_and_two_followers_answer_reads() {
     }
 }
 
+/// Client A keeps writing and client B keeps reading, until and after B is cut off with the largest
+/// minority of the servers. The seed chooses those, so they often include the leader.
+fn reader_with_a_minority(reads: &str, nodes: u16, seed: u64) -> Run {
+    let servers = nodes - 2;
+    let first = (seed % u64::from(servers)) as u16;
+    let is_in_minority = |server: u16| (server + first) % servers < (servers - 1) / 2;
+    let sides = (0..servers).map(|server| u8::from(is_in_minority(server))).chain([0, 1]);
+
+    let writes =
+        (0..20).map(|turn| (300 * turn, ask(servers, format!("write {} x", turn % 9 + 1))));
+    let run = store(reads).nodes(nodes).seed(seed).all(writes);
+    let run = run.all((0..20).map(|turn| (300 * turn + 150, ask(servers + 1, "read x"))));
+    run.at(2_000, partition(&Vec::from_iter(sides))).at(5_000, heal())
+}
+
 #[test]
 fn four_or_five_servers_are_linearizable_under_faults() {
     for (nodes, reads) in [(6, "read index"), (7, "read index"), (7, "lease")] {
         hold(0..100, 7_000, |seed| restless(store(reads).nodes(nodes).seed(seed), seed));
+
+        let stale_runs = |reads| {
+            let played = (0..20).map(|seed| reader_with_a_minority(reads, nodes, seed).play_s(7));
+            played.filter(|played| played.has("stale-read")).count()
+        };
+        assert_eq!(stale_runs(reads), 0, "{nodes} nodes, {reads}");
+        assert_ne!(stale_runs("memory"), 0, "these runs must be able to show a stale read");
     }
 }
 
