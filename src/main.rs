@@ -15,8 +15,8 @@ mod program {
     use faultline::ui::pages::{checklist, demos, designs, exercises, puzzle, teach, workbench};
     use faultline::ui::pictures::diagram::{PAINTER, Painter};
     use faultline::ui::pictures::exhibits::{Drawer, Drawers, KINDS};
-    use faultline::ui::pictures::history;
     use faultline::ui::pictures::stage::popover::{self, Menus};
+    use faultline::ui::pictures::{customers, history};
     use faultline::ui::playground::panels::exports::{self, Exports};
     use faultline::ui::playground::panels::tools::{self, Tools};
     use faultline::ui::playground::transport::slide;
@@ -37,6 +37,7 @@ mod program {
         moves: || Box::pin(async { moves().await.ok() }),
         menus: || Box::pin(async { menus().await.ok() }),
         guides: || Box::pin(async { guides().await.ok() }),
+        customers: || Box::pin(async { customers().await.ok() }),
         story: || Box::pin(async { story().await.ok() }),
         worker: || Box::pin(async { worker().await.ok() }),
         judge: || Box::pin(async { judge().await.ok() }),
@@ -84,6 +85,11 @@ mod program {
     #[wasm_split(guides, fallible)]
     fn guides() -> Loaded<&'static guides::Guides> {
         Ok(&guides::TABLE)
+    }
+
+    #[wasm_split(customers, fallible)]
+    fn customers() -> Loaded<&'static customers::Table> {
+        Ok(&customers::TABLE)
     }
 
     #[wasm_split(story, fallible)]

@@ -27,7 +27,10 @@ pub use search::{ANY, Found, Search};
 use faultline::check::schedule::{self, Shape, random_schedule};
 use faultline::scenario::Scenario;
 use faultline::sim::timeline::{self, Entry as Deed};
-use faultline::sim::{Clock, Conditions, ParamKind, ParamSpec, Params, Position, Setup, Timeline};
+use faultline::sim::{
+    Clock, Conditions, Customers, ParamKind, ParamSpec, Params, Position, Regions, Setup, Timeline,
+    placed,
+};
 use faultline::topics::{Entry, TOPICS, Topic};
 
 /// What a run starts from, and what is done to it.
@@ -114,6 +117,20 @@ impl Run {
     /// Turns rules off.
     pub fn without(self, rules: &[&str]) -> Self {
         rules.iter().fold(self, |run, rule| run.set(rule, false))
+    }
+    /// Regions of these sizes, in a cluster that has just their nodes and the algorithm's clients.
+    pub fn regions(mut self, sizes: &[u16]) -> Self {
+        let algorithm = self.setup.algorithm;
+        let clients = self.setup.nodes - placed(algorithm, self.setup.nodes);
+        self.setup.nodes = sizes.iter().sum::<u16>() + clients;
+        self.setup.params.set_regions(Some(Regions::of(sizes)));
+        self
+    }
+    /// Customers with the usual timeout.
+    pub fn customers(mut self, per_s: u16, read_percent: u8) -> Self {
+        let customers = Customers { per_s, read_percent, ..Customers::default() };
+        self.setup.params.set_customers(Some(customers));
+        self
     }
     /// Neither invariants nor facts are watched.
     pub fn unwatched(mut self) -> Self {

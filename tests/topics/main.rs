@@ -23,6 +23,7 @@ mod clocks;
 mod consistency;
 mod consistent_hashing;
 mod crdts;
+mod customers;
 mod dynamodb_2015;
 mod exactly_once;
 mod failure_detectors;

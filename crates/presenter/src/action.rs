@@ -2,7 +2,7 @@
 //! alone carries them out.
 
 use crate::controller::teach::Teaching;
-use engine::sim::{Conditions, Intervention, MessageId, NodeId, Scope};
+use engine::sim::{Conditions, Customers, Intervention, MessageId, NodeId, Regions, Scope};
 use judge::Model;
 use lessons::history::Edited;
 use scenario::Scenario;
@@ -45,6 +45,10 @@ pub enum Action {
     Do(Intervention),
     /// Apply several interventions now, in order.
     DoAll(Vec<Intervention>),
+    /// Cause these faults now, and repair them after so many virtual microseconds.
+    DoFor(Vec<Intervention>, u64),
+    /// Go to the step at which a customer's request ended.
+    SeekRequest(u64),
     /// Switch to the end of another branch.
     Branch(u32),
     /// Restart the scenario, without the reader's faults and requests. In free play, their settings stay.
@@ -67,6 +71,10 @@ pub enum Action {
     Algorithm(String),
     /// Change a setting, as part of the setup or as a move.
     Set(Setting),
+    /// Turn customers on with these settings, or off.
+    Customers(Option<Customers>),
+    /// Put the nodes into these regions, or into none. The cluster takes the size that they need.
+    Regions(Option<Regions>),
     /// Let the clients make extra requests in free play, or stop them.
     ExtraRequests(bool),
     /// Open a scenario; the text is its title.
@@ -269,6 +277,8 @@ pub enum Comparing {
     Figure(usize),
     /// Measure a metric over a thousand runs. The string is its label.
     Measure(Measure, String),
+    /// Find out over many seeds what customers get with this difference, and without it.
+    Review(Difference),
     /// Stop measuring.
     Stop,
     /// Open a run from this bar of the histogram.
@@ -541,6 +551,9 @@ pub const SPEEDS: &[(u32, u32, &str)] = &[
     (5, 1, "5×"),
     (20, 1, "20×"),
 ];
+
+/// The index of real time among them.
+pub const SPEED_REAL_TIME: u8 = 7;
 
 /// The speed that the director chooses.
 pub const SPEED_AUTO: u8 = SPEEDS.len() as u8;

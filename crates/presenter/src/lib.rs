@@ -9,6 +9,7 @@
 
 pub mod action;
 pub mod controller;
+pub mod customers;
 pub mod demo;
 pub mod director;
 pub mod local_view;

@@ -112,6 +112,7 @@ pub fn choice_in_words(world: &World, choice: &Choice, message: &str) -> String 
                 .trim_end()
                 .to_owned()
         }
+        Choice::Customer(visit) => crate::customers::visit_in_words(*visit, world),
         Choice::Partition(groups) => {
             format!("partition: {}", groups_in_words(groups, world.names()))
         }

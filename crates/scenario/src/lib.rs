@@ -8,12 +8,14 @@ pub mod base64;
 pub mod causality;
 pub mod challenge;
 pub mod compare;
+pub mod customers;
 pub mod deed;
 pub mod export;
 pub mod goal;
 pub mod link;
 pub mod measure;
 pub mod names;
+pub mod review;
 pub mod sample;
 pub mod search;
 pub mod thousand;
@@ -185,6 +187,8 @@ impl Scenario {
                 "It sets a param that this algorithm does not have.".to_owned(),
             ));
         }
+        let places = self.params.validate_places(entry.algorithm, self.nodes);
+        places.map_err(|error| Invalid::Param(error.to_string()))?;
         self.network.validate().map_err(|error| Invalid::Network(error.to_string()))?;
         if self.moment.at.time_us > limits::TIME_US_MAX {
             return Err(Invalid::Bookmark);
@@ -238,6 +242,7 @@ impl Scenario {
                         }
                         entry.algorithm.parse(call)
                     }
+                    Choice::Customer(_) => Err("customers ask by themselves.".to_owned()),
                     Choice::Param { index, value } => {
                         match entry.algorithm.params().get(usize::from(*index)) {
                             Some(spec) => {

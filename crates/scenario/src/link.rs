@@ -11,8 +11,8 @@
 //!   version 9   as 5, with tagged sections before that bool (`link/sections.rs`)
 //! ```
 //!
-//! A run is written in the lowest version that fits it: 9 with names for nodes, beside a run
-//! without one of its moves or with another range, or if its [`Origin`]
+//! A run is written in the lowest version that fits it: 9 with regions, customers, or names for
+//! nodes, beside a run without one of its moves or with another range, or if its [`Origin`]
 //! has a passage or a paragraph, 8 if that has an anchor,
 //! 7 for a comparison, 6 with an origin, 5 with a fingerprint
 //! of its events, 3 or 4 if an action was applied to many nodes at once, and 2 if it has extras.
@@ -227,13 +227,14 @@ pub fn encode_compared(
     let raw_difference = difference.and_then(RawDifference::of);
     let has_sections = matches!(difference, Some(Difference::Range(_) | Difference::Without(..)))
         || origin.is_some_and(Origin::has_passage_or_paragraph)
-        || !extras.names.is_empty();
+        || !extras.names.is_empty()
+        || scenario.params.has_places();
     if has_sections || scenario.moment.is_of_events() || origin.is_some() || difference.is_some() {
         version = VERSION_EVENTS;
         body.extend(postcard::to_vec(&repeats).unwrap_or_default());
         if has_sections {
             version = VERSION_SECTIONS;
-            body.extend(sections::encode(origin, difference, &extras.names));
+            body.extend(sections::encode(origin, difference, &extras.names, &scenario.params));
         } else if let Some(origin) = origin.filter(|origin| !origin.anchor.is_empty()) {
             version = VERSION_ANCHORED;
             let anchored = (RawOrigin::of(origin), &*origin.anchor, raw_difference);
@@ -431,7 +432,7 @@ fn unseal<'a>(
     topics: &'static [Topic],
 ) -> Result<(Scenario, RawExtras<'a>, Renames), LinkError> {
     let Parsed { raw, said, sections } = parse(sealed, reads)?;
-    let scenario = from_raw(raw, topics).map_err(LinkError::Invalid)?;
+    let scenario = from_raw(raw, &sections, topics).map_err(LinkError::Invalid)?;
     if let Some(difference) = sections.difference {
         difference::validate(difference, &scenario).map_err(LinkError::Invalid)?;
     }
@@ -537,7 +538,11 @@ fn elevate_extras(said: &RawExtras<'_>, scenario: &Scenario) -> Result<Extras, I
     Ok(extras)
 }
 
-fn from_raw(raw: RawScenario, topics: &'static [Topic]) -> Result<Scenario, Invalid> {
+fn from_raw(
+    raw: RawScenario,
+    sections: &Sections<'_>,
+    topics: &'static [Topic],
+) -> Result<Scenario, Invalid> {
     let topic =
         topics.iter().find(|topic| topic.number == raw.topic).ok_or(Invalid::Topic(raw.topic))?;
     let mut scenario = Scenario::new(topic, raw.algorithm, raw.seed)?;
@@ -549,6 +554,8 @@ fn from_raw(raw: RawScenario, topics: &'static [Topic]) -> Result<Scenario, Inva
             )));
         }
     }
+    scenario.params.set_regions(sections.regions.clone());
+    scenario.params.set_customers(sections.customers);
     scenario.network = raw.network.unwrap_or(scenario.network);
     let mut time_us: u64 = 0;
     scenario.journal = raw

@@ -6,6 +6,7 @@ use crate::sim::ExhibitKind;
 use crate::topics::Topic;
 use crate::ui::browser::{memory, page, readers, renewal, worker};
 use crate::ui::pages::{demos, designs, exercises, puzzle, teach, workbench};
+use crate::ui::pictures::customers::{self, CUSTOMERS};
 use crate::ui::pictures::diagram::{DIAGRAM, PAINTER, Painter};
 use crate::ui::pictures::exhibits::{DRAWERS, Drawer, Drawers, KINDS};
 use crate::ui::pictures::history;
@@ -55,6 +56,7 @@ pub fn install_drawers(topic: &Topic) {
     MOVES.set(OnDemand::Loaded(&slide::TABLE));
     MENUS.set(OnDemand::Loaded(&popover::TABLE));
     GUIDES.set(OnDemand::Loaded(&guides::TABLE));
+    CUSTOMERS.set(OnDemand::Loaded(&customers::TABLE));
     STORY.set(OnDemand::Loaded(&story::TABLE));
     DIAGRAM.set(OnDemand::Loaded(&PAINTER));
     crowd::Renderer::of(topic).install();
@@ -85,6 +87,8 @@ pub struct Parts {
     pub menus: Loader<&'static Menus>,
     /// A walkthrough's strip, a node's view, and the words of a comparison.
     pub guides: Loader<&'static Guides>,
+    /// The boxes, the menus, and the strip of a run with regions or customers.
+    pub customers: Loader<&'static customers::Table>,
     /// A lesson's story.
     pub story: Loader<&'static story::Table>,
     /// The worker's entry point.
@@ -118,6 +122,7 @@ pub fn start(parts: &'static Parts) {
     MOVES.set(OnDemand::Remote(parts.moves));
     MENUS.set(OnDemand::Remote(parts.menus));
     GUIDES.set(OnDemand::Remote(parts.guides));
+    CUSTOMERS.set(OnDemand::Remote(parts.customers));
     STORY.set(OnDemand::Remote(parts.story));
     DIAGRAM.set(OnDemand::Remote(parts.diagram));
     DRAWERS.set(OnDemand::Remote(parts.drawers));

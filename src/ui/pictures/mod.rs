@@ -1,5 +1,6 @@
 //! The pictures of a run. Each draws what it is given, and knows nothing of the playground around it.
 
+pub mod customers;
 pub mod diagram;
 pub mod exercise;
 pub mod exhibits;

@@ -1,7 +1,8 @@
 //! What free play offers in the task's place: to watch a run that was sent, to run an opening again,
 //! as it was or with its author's next move, to replay with a rule from the start, to see a broken
-//! run beside its fix, or to go from the reader's run to the place's own, and back.
+//! run beside its fix, to add customers, or to go from the reader's run to the place's own, and back.
 
+use crate::sim::Customers;
 use crate::ui::widgets::flag::flag;
 use crate::ui::widgets::markup::emits;
 use crate::ui::widgets::svg::icon;
@@ -39,7 +40,9 @@ pub fn view(state: &Controller, act: &Callback<Action>) -> Option<Html> {
     let has_returned = state.has_returned();
     let switch = state.offer_to_switch_from_start();
     let has_ways = way_back.is_some() || has_returned;
-    let has_button = offer.is_some() || replay.is_some() || switch.is_some() || fix.is_some();
+    let has_customers = state.offers_customers();
+    let has_button =
+        offer.is_some() || replay.is_some() || switch.is_some() || fix.is_some() || has_customers;
     if link_summary.is_none() && !has_button && !has_ways {
         return None;
     }
@@ -71,6 +74,9 @@ pub fn view(state: &Controller, act: &Callback<Action>) -> Option<Html> {
                 <button class="btn" type="button" onclick={emits(act, Action::SwitchFromStart)}>{ label }</button>
             }
             { for fix }
+            if has_customers {
+                <button class="btn" id="add-customers" type="button" onclick={emits(act, Action::Customers(Some(Customers::default())))}>{ "Add customers" }</button>
+            }
             if has_ways {
                 <div class="pg-ways">
                     if has_returned { <span data-says="">{ "This is your run." }</span> }

@@ -9,7 +9,7 @@ use crate::sim::{Choice, Intervention, Layout};
 use crate::ui::pictures::diagram::{DIAGRAM, DiagramProps, Painter};
 use crate::ui::pictures::stage::{Stage, StageProps, crowd};
 use crate::ui::pictures::verbs::{self, Drawn};
-use crate::ui::pictures::{local_view, meters};
+use crate::ui::pictures::{customers, local_view, meters};
 use crate::ui::widgets::markup::{emits, note};
 use crate::ui::widgets::on_demand::Loaded;
 use presenter::action::{Action, PointerTool, Side, Tab, ViewState};
@@ -163,6 +163,7 @@ pub fn view(
             </div>
             <div class="picture-body" data-picture="" data-hurried={state.session().is_hurried().then_some("")}>{ drawing }<key="other">{ for other_stage }</></div>
             if panels.split.is_none() { { meters::view(state) } }
+            { customers::strip(state, act) }
         </div>
     }
 }

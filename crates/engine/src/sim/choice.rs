@@ -1,5 +1,6 @@
 //! One thing that can happen next. A world changes in no other way.
 
+use super::customers::{Leg, Visit};
 use super::hash::{fold, stable_hash};
 use super::{CommandId, MessageId, NodeId, TimerId};
 use serde::{Deserialize, Serialize};
@@ -77,6 +78,8 @@ pub enum Choice {
     /// A node that may lie changes what one of its messages in flight says
     /// ([`Protocol::tampered`](super::Protocol::tampered)).
     Tamper(MessageId),
+    /// A step of a customer's request. Only the clock makes these.
+    Customer(Visit),
 }
 
 impl Choice {
@@ -86,6 +89,8 @@ impl Choice {
             Choice::Deliver(id) => Some(id.to),
             Choice::Drop(_) | Choice::Duplicate(_) | Choice::Tamper(_) => None,
             Choice::Fire(id) => Some(id.node),
+            Choice::Customer(Visit { leg: Leg::Reaches(node), .. }) => Some(*node),
+            Choice::Customer(_) => None,
             Choice::Command { node, .. }
             | Choice::ClockJump { node, .. }
             | Choice::ClockDrift { node, .. } => Some(*node),
@@ -113,6 +118,7 @@ impl Choice {
             Choice::Fire(TimerId { node, code, generation }) => {
                 fold(fold(4, u64::from(node.0)), (u64::from(*code) << 32) | u64::from(*generation))
             }
+            Choice::Customer(visit) => fold(5, visit.digest()),
             other => stable_hash(other),
         }
     }
@@ -121,7 +127,11 @@ impl Choice {
     pub fn is_fault(&self) -> bool {
         !matches!(
             self,
-            Choice::Deliver(_) | Choice::Fire(_) | Choice::Command { .. } | Choice::Param { .. }
+            Choice::Deliver(_)
+                | Choice::Fire(_)
+                | Choice::Command { .. }
+                | Choice::Param { .. }
+                | Choice::Customer(_)
         )
     }
 }

@@ -4,8 +4,12 @@
 //! There are no ticks: the [`agenda`](super::agenda) has the ends of flights and the firing of
 //! timers, ordered by (time, class, sequence).
 
+mod requests;
+
 use super::Algorithm;
+use super::account::Account;
 use super::agenda::{Agenda, Due, Next};
+use super::customers::Crowd;
 use super::erased::{Answers, Effects};
 use super::hash::{Fingerprint, finish, fold, stable_hash};
 use super::network::{Network, Scope};
@@ -109,6 +113,8 @@ pub struct Clock {
     effects: Effects,
     /// Only in a checked run of an algorithm that declares assumptions or progress.
     watch: Option<Box<Watch>>,
+    /// Only in a run with customers.
+    crowd: Option<Box<Crowd>>,
 }
 
 impl Clone for Clock {
@@ -125,6 +131,7 @@ impl Clone for Clock {
             ended: self.ended.clone(),
             before: self.before.clone(),
             watch: self.watch.clone(),
+            crowd: self.crowd.clone(),
             effects: Effects::answering(Answers::Drawn { seed: self.seed }),
         }
     }
@@ -134,7 +141,13 @@ impl Clock {
     /// A run at its beginning: all nodes start at time 0.
     pub fn new(setup: &Setup) -> Result<Self, Error> {
         setup.network.validate()?;
-        let world = World::new(setup.algorithm, setup.nodes, setup.params.clone(), setup.checked)?;
+        setup.params.validate_places(setup.algorithm, setup.nodes)?;
+        let mut world =
+            World::new(setup.algorithm, setup.nodes, setup.params.clone(), setup.checked)?;
+        if setup.checked || setup.params.customers().is_some() {
+            world.account = Some(Rc::new(Account::new(&world)));
+        }
+        let network = Network::new(setup.network).with_regions(setup.params.regions(), setup.nodes);
         Ok(Clock {
             tallies: vec![Tally::default(); setup.algorithm.kinds().len()],
             holders: vec![
@@ -144,9 +157,10 @@ impl Clock {
             held: Vec::new(),
             ended: SortedMap::new(),
             watch: if setup.checked { Watch::new(&world) } else { None },
+            crowd: Crowd::new(&world, setup.seed),
             world,
             seed: setup.seed,
-            agenda: Agenda::new(setup.seed, Network::new(setup.network), setup.nodes),
+            agenda: Agenda::new(setup.seed, network, setup.nodes),
             at_this_instant: 0,
             fingerprint: Fingerprint::default(),
             before: SortedMap::new(),
@@ -251,7 +265,9 @@ impl Clock {
 
     /// When the next thing happens by itself, in virtual microseconds; `None` if nothing is due.
     pub fn next_us(&mut self) -> Option<u64> {
-        self.agenda.next(&mut self.world, u64::MAX).map(|next| next.time_us)
+        let customers_us = self.customers_next_us();
+        let next = self.agenda.next(&mut self.world, customers_us.unwrap_or(u64::MAX));
+        next.map(|next| next.time_us).or(customers_us)
     }
 
     /// Whether automatic scheduling is off.
@@ -278,8 +294,14 @@ impl Clock {
     /// Applies the next event if it is due by `until_us`; says whether there was one. `record` is
     /// written if given.
     pub fn step(&mut self, until_us: u64, record: Option<&mut Record>) -> Result<bool, Error> {
-        let Some(Next { time_us, due, place }) = self.agenda.next(&mut self.world, until_us) else {
-            return Ok(false);
+        // At the same microsecond, the cluster's events come before the customers'.
+        let customers_us = self.customers_next_us().filter(|time_us| *time_us <= until_us);
+        let next = self.agenda.next(&mut self.world, customers_us.unwrap_or(until_us));
+        let Some(Next { time_us, due, place }) = next else {
+            let Some(time_us) = customers_us else { return Ok(false) };
+            self.advance(time_us);
+            self.step_customers(record)?;
+            return Ok(true);
         };
         self.agenda.take(&mut self.world);
         self.advance(time_us);
@@ -427,7 +449,8 @@ impl Clock {
         by_hand: bool,
         record: Option<&mut Record>,
     ) -> Result<(), Error> {
-        let most = if record.is_some() { limits::EVENTS_MAX } else { limits::EVENTS_UNWATCHED_MAX };
+        let is_watched = record.is_some() && self.crowd.is_none();
+        let most = if is_watched { limits::EVENTS_MAX } else { limits::EVENTS_UNWATCHED_MAX };
         if self.world.steps() >= most {
             return Err(Error::limit("events", most));
         }
@@ -445,8 +468,10 @@ impl Clock {
         } else {
             self.world.perform(choice, place, &mut self.agenda, &mut self.effects)?;
         }
+        self.keep_account(choice);
         if let Choice::Resume(node) | Choice::Crash(node) = choice {
             self.agenda.unpark(&mut self.world, *node);
+            self.unpark_customers(*node);
         }
         if let Choice::Restart(_) | Choice::Mend { .. } | Choice::Partition(_) | Choice::Heal =
             choice

@@ -9,6 +9,7 @@ mod effects;
 mod shell;
 
 pub use data::{Part, Parts, PartsOf, Payload};
+pub(super) use effects::OwnRequest;
 pub use effects::{Answers, Effects, Requested, TimerRequest};
 pub use shell::Erased;
 
@@ -50,6 +51,8 @@ pub enum Input<'a> {
     Timer(u32),
     /// A client asks.
     Command(CommandId, &'a CommandCall),
+    /// A customer writes this value, or reads.
+    Customer(CommandId, Option<u32>),
 }
 
 /// A fact's name, sentence and whether the scrubber marks it.
@@ -271,6 +274,10 @@ pub trait Algorithm: Sync {
     /// What keeps the run going once its script has run out.
     fn next_work(&self, _world: &World) -> Work {
         Work::Ongoing
+    }
+    /// See [`Observe::STORE`](super::Observe::STORE).
+    fn store(&self) -> Option<&'static super::customers::Store> {
+        None
     }
     /// How a reader sets it up.
     fn tuning(&self) -> super::Tuning {

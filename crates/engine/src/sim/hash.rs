@@ -115,6 +115,14 @@ pub fn wire_bytes<T: Hash + ?Sized>(value: &T) -> u32 {
     counter.0
 }
 
+/// Hashes a number that is sent in the width of `T` whenever it fits, and in 32 bits otherwise.
+pub fn hash_narrowed<T: TryFrom<u32> + Hash>(number: u32, state: &mut impl Hasher) {
+    match T::try_from(number) {
+        Ok(narrow) => narrow.hash(state),
+        Err(_) => number.hash(state),
+    }
+}
+
 /// A running fold of words with an order: the fingerprint of a run so far.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Fingerprint(u64);

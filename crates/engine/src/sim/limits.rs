@@ -7,11 +7,11 @@ pub const NODES_MAX: u16 = 2_000;
 pub const IN_FLIGHT_MAX: usize = 50_000;
 /// Events applied in one run.
 pub const EVENTS_MAX: u64 = 5_000_000;
-/// Events in a fast-forwarded run, which is not recorded and so uses no extra memory.
+/// Events in a run that uses next to no memory for each: one that is fast-forwarded, or has customers.
 pub const EVENTS_UNWATCHED_MAX: u64 = 100_000_000;
 /// Interventions in one run.
 pub const INTERVENTIONS_MAX: usize = 2_000;
-/// Client operations in one run.
+/// Commands in one run. The requests of customers are not counted.
 pub const OPERATIONS_MAX: usize = 20_000;
 /// Duplicates of one message.
 pub const COPIES_MAX: u8 = 250;

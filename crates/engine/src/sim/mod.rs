@@ -12,6 +12,8 @@
 //! - [`clock`], [`script`]: drivers. `agenda`: what is due when. [`network`], [`rng`]: what the
 //!   clock draws.
 //! - [`trace`]: what happened. [`timeline`]: rewind, branches, marks.
+//! - [`regions`]: where nodes are. [`customers`]: who keeps asking them. [`account`]: what each
+//!   request got.
 //! - [`promise`]: what is assumed, and whether a promise is in force.
 //! - [`free_play`]: what came of a fault, in the algorithm's words.
 //! - [`tuning`]: how a reader sets an algorithm up.
@@ -24,9 +26,11 @@
 /// affects the events of all algorithms.
 pub const ENGINE_VERSION: u16 = 2;
 
+pub mod account;
 mod agenda;
 mod choice;
 pub mod clock;
+pub mod customers;
 mod declare;
 pub mod erased;
 mod error;
@@ -37,10 +41,12 @@ mod id;
 pub mod limits;
 pub mod network;
 pub mod observe;
+pub mod pages;
 mod params;
 pub mod promise;
 pub mod protocol;
 mod queue;
+pub mod regions;
 pub mod rng;
 pub mod script;
 pub mod sorted;
@@ -54,6 +60,7 @@ pub use choice::{
     Request,
 };
 pub use clock::{Clock, Intervention, Setup, Tally};
+pub use customers::Customers;
 pub use declare::{Messages, Timers, params};
 pub use erased::{Algorithm, Env, Erased, FactInfo, InvariantInfo};
 pub use error::Error;
@@ -67,6 +74,7 @@ pub use params::{
 };
 pub use promise::{Assumption, Exchange, Liveness, PromiseState, Standing};
 pub use protocol::{Commands, Context, Messages, Never, Node, Protocol, TimerArgument, Timers};
+pub use regions::{Regions, placed};
 pub use timeline::{Position, Timeline};
 pub use trace::{Event, EventMark, Fired, Loss, Mark, MarkKind, Record, Trace, Violation};
 pub use tuning::Tuning;

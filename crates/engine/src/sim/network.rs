@@ -2,7 +2,7 @@
 //! driver that keeps time.
 
 use super::rng::{self, Luck, Purpose};
-use super::{Error, MessageId, NodeId, error, limits};
+use super::{Error, MessageId, NodeId, Regions, error, limits};
 use crate::sim::sorted::SortedMap;
 use serde::{Deserialize, Serialize};
 
@@ -95,7 +95,8 @@ impl Conditions {
     }
 }
 
-/// Where conditions apply. The narrower one wins: link before node before everywhere.
+/// Where conditions apply. The narrower one wins: link before node before everywhere. Regions
+/// replace the latency that is set everywhere.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 pub enum Scope {
     /// All links.
@@ -121,6 +122,10 @@ pub struct Fate {
 #[derive(Clone, Debug, Default)]
 pub struct Network {
     everywhere: Conditions,
+    /// The region of each node; empty if there are none.
+    regions: Vec<usize>,
+    /// The conditions everywhere, with the latency between regions and with that inside one.
+    regional: [Conditions; 2],
     nodes: SortedMap<NodeId, Conditions>,
     links: SortedMap<(NodeId, NodeId), Conditions>,
     /// When a link of limited bandwidth is free again, and when the last message of a FIFO link
@@ -134,17 +139,36 @@ impl Network {
         Network { everywhere, ..Network::default() }
     }
 
+    /// The same network for so many nodes in these regions.
+    pub(super) fn with_regions(mut self, regions: Option<&Regions>, nodes: u16) -> Self {
+        if let Some(regions) = regions {
+            self.regions = (0..nodes).map(|node| regions.region_of(NodeId(node))).collect();
+            self.regional = [regions.between_us, regions.inside_us]
+                .map(|time_us| Conditions { latency: Latency::Fixed(time_us), ..self.everywhere });
+        }
+        self
+    }
+
+    /// The conditions of a link that has none of its own.
+    #[inline(always)]
+    fn usual(&self, from: NodeId, to: NodeId) -> &Conditions {
+        if self.regions.is_empty() {
+            return &self.everywhere;
+        }
+        &self.regional[usize::from(self.regions.get(from.index()) == self.regions.get(to.index()))]
+    }
+
     /// The conditions that count on a link.
     #[inline(always)]
     pub fn conditions(&self, from: NodeId, to: NodeId) -> &Conditions {
         if self.links.is_empty() && self.nodes.is_empty() {
-            return &self.everywhere;
+            return self.usual(from, to);
         }
         self.links
             .get(&(from, to))
             .or_else(|| self.nodes.get(&from))
             .or_else(|| self.nodes.get(&to))
-            .unwrap_or(&self.everywhere)
+            .unwrap_or(self.usual(from, to))
     }
 
     /// Whether a link has conditions of its own.
@@ -180,7 +204,11 @@ impl Network {
             conditions.validate()?;
         }
         match (scope, conditions) {
-            (Scope::Everywhere, conditions) => self.everywhere = conditions.unwrap_or_default(),
+            (Scope::Everywhere, conditions) => {
+                self.everywhere = conditions.unwrap_or_default();
+                self.regional =
+                    self.regional.map(|old| Conditions { latency: old.latency, ..self.everywhere });
+            }
             (Scope::Node(node), Some(conditions)) => {
                 self.nodes.insert(node, conditions);
             }

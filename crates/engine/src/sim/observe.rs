@@ -111,6 +111,9 @@ pub trait Observe: Protocol {
     /// What came of a reader's fault, and more work for it to meet. The algorithm that a lesson opens
     /// with has this.
     const FREE_PLAY: Option<FreePlay<Self>> = None;
+    /// What makes it a store, which can have regions and customers, and whose answers the
+    /// [account](super::account) judges.
+    const STORE: Option<&'static super::customers::Store> = None;
     /// How a reader sets it up: its main numbers, and what may change while it runs.
     const TUNING: super::Tuning = super::Tuning::new(&[super::tuning::SIZE]);
 

@@ -4,6 +4,8 @@
 //! [`ParamSpec`] for the page, and a typed handle through which handlers read the value, so neither
 //! the order of the list nor a unit can be mistaken.
 
+use super::{Algorithm, Customers, Error, Regions, placed};
+use std::hash::{Hash, Hasher};
 use std::ops::RangeInclusive;
 
 /// What kind of thing a param is, with its range. All values are `i64`.
@@ -231,14 +233,62 @@ impl Duration {
     }
 }
 
-/// The values of all params of an algorithm, in the order in which it declares them.
-#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
-pub struct Params(Vec<i64>);
+/// What a reader has set: the values of all params of an algorithm, in the order in which it declares
+/// them, and the regions and customers, which any algorithm shares.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct Params {
+    values: Vec<i64>,
+    regions: Option<Box<Regions>>,
+    customers: Option<Customers>,
+}
+
+/// Regions and customers can't change within a run, so a state's fingerprint needs neither.
+impl Hash for Params {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        self.values.hash(state);
+    }
+}
 
 impl Params {
     /// Every param at its default.
     pub fn defaults(specs: &[ParamSpec]) -> Self {
-        Params(specs.iter().map(|spec| spec.default).collect())
+        Params { values: specs.iter().map(|spec| spec.default).collect(), ..Params::default() }
+    }
+
+    /// Where the nodes are, if they are in regions.
+    #[inline(always)]
+    pub fn regions(&self) -> Option<&Regions> {
+        self.regions.as_deref()
+    }
+
+    /// Puts the nodes into regions, or takes them out.
+    pub fn set_regions(&mut self, regions: Option<Regions>) {
+        self.regions = regions.map(Box::new);
+    }
+
+    /// The customers, if they are on. An algorithm's own steady clients are then off.
+    #[inline(always)]
+    pub fn customers(&self) -> Option<Customers> {
+        self.customers
+    }
+
+    /// Turns customers on or off.
+    pub fn set_customers(&mut self, customers: Option<Customers>) {
+        self.customers = customers;
+    }
+
+    /// Whether there are regions or customers.
+    pub fn has_places(&self) -> bool {
+        self.regions.is_some() || self.customers.is_some()
+    }
+
+    /// Refuses regions or customers that this cluster can't have, with a sentence.
+    pub fn validate_places(&self, algorithm: &dyn Algorithm, nodes: u16) -> Result<(), Error> {
+        if self.has_places() && algorithm.store().is_none() {
+            return Err(Error::Range("Only a store has customers or regions.".to_owned()));
+        }
+        self.customers.map_or(Ok(()), Customers::validate)?;
+        self.regions().map_or(Ok(()), |regions| regions.validate(placed(algorithm, nodes)))
     }
 
     /// Whether a rule or a toggle is on.
@@ -268,7 +318,7 @@ impl Params {
 
     /// The raw value of the param at `index`.
     pub fn value(&self, index: u16) -> i64 {
-        let value = self.0.get(usize::from(index));
+        let value = self.values.get(usize::from(index));
         debug_assert!(value.is_some(), "there is no param {index}");
         value.copied().unwrap_or_default()
     }
@@ -276,7 +326,7 @@ impl Params {
     /// Sets a value and returns whether the param exists. The caller must check
     /// [`ParamSpec::admits`] first.
     pub fn set(&mut self, index: u16, value: i64) -> bool {
-        match self.0.get_mut(usize::from(index)) {
+        match self.values.get_mut(usize::from(index)) {
             Some(slot) => {
                 *slot = value;
                 true
@@ -287,6 +337,6 @@ impl Params {
 
     /// All values in order.
     pub fn values(&self) -> &[i64] {
-        &self.0
+        &self.values
     }
 }

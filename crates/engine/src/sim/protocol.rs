@@ -22,7 +22,9 @@
 #![doc = include_str!("../../examples/token_ring.rs")]
 //! ```
 
-use super::erased::{Effects, Env};
+use super::account::Reply;
+use super::customers::Use;
+use super::erased::{Effects, Env, OwnRequest};
 use super::{
     CommandCall, CommandId, Duration, FastForward, MessageKind, NodeId, ParamSpec, Params, Request,
     Switch, TimerInfo,
@@ -30,6 +32,9 @@ use super::{
 use std::fmt::Debug;
 use std::hash::Hash;
 use std::marker::PhantomData;
+
+/// In the account, the client that node 0 runs itself. No command uses a number this high.
+const FIRST_OWN_CLIENT: u16 = 50_000;
 
 /// The bounds on an algorithm's state, which is cloned for snapshots and hashed for fingerprints.
 pub trait Data: Clone + PartialEq + Hash + Debug + 'static {}
@@ -248,6 +253,15 @@ pub trait Protocol: Sized + 'static {
         _cx: &mut Context<'_, Self>,
     ) {
     }
+    /// A [customer](super::customers) of a store writes this value, or reads. It is answered like a
+    /// command.
+    fn on_customer(
+        _node: &mut Node<'_, Self>,
+        _id: CommandId,
+        _writes: Option<u32>,
+        _cx: &mut Context<'_, Self>,
+    ) {
+    }
 }
 
 /// What a handler may see and ask for. Everything asked for takes effect when the handler returns.
@@ -332,6 +346,25 @@ impl<'a, P: Protocol> Context<'a, P> {
     /// Answers a client. Only the first answer to an operation counts.
     pub fn reply(&mut self, id: CommandId, outcome: super::Outcome) {
         self.effects.reply(id, outcome);
+    }
+    /// Tells the [account](super::account) that a client which this node of a store runs itself makes
+    /// its request number `k`: the write of this [name](super::customers::Store), or a read.
+    pub fn own_request(&mut self, k: u32, writes: Option<u64>) {
+        let begins = OwnRequest::Begins(self.own_id(k), Use { key: 0, writes });
+        self.effects.own_requests.push(begins);
+    }
+    /// That request is done. `answer` is what a command would get, and `seen` names the write that a
+    /// read has seen.
+    pub fn own_answer(&mut self, k: u32, answer: i64, seen: Option<u64>) {
+        let ends = OwnRequest::Ends(self.own_id(k), Reply::Done { answer, seen });
+        self.effects.own_requests.push(ends);
+    }
+    /// That client gives up.
+    pub fn own_timeout(&mut self, k: u32) {
+        self.effects.own_requests.push(OwnRequest::Ends(self.own_id(k), Reply::Silence));
+    }
+    fn own_id(&self, k: u32) -> CommandId {
+        CommandId { client: FIRST_OWN_CLIENT + self.env.me.0, k }
     }
     /// Runs a subprotocol's handler for the members `0 .. nodes`, with its own params. Its messages
     /// are wrapped by `lift`, its timers keep their codes, and its client replies are returned

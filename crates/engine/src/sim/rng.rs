@@ -27,6 +27,14 @@ pub enum Purpose {
     Choice = 6,
     /// How far a message that is let out of order falls behind.
     Reorder = 7,
+    /// How long a customer waits before its next request.
+    Gap = 8,
+    /// Whether that is a read.
+    Reading = 9,
+    /// How long a message to or from a customer travels.
+    Trip = 10,
+    /// Whether it is lost.
+    TripLoss = 11,
 }
 
 const SEED: u64 = 0x9E37_79B9_7F4A_7C15;

@@ -9,6 +9,7 @@ mod fork;
 mod free_play;
 mod rewrite;
 
+use super::account::Account;
 use super::clock::{Clock, Intervention, Setup};
 use super::free_play::Follower;
 use super::promise::Pulse;
@@ -16,6 +17,7 @@ use super::trace::{Fired, Record, Violation};
 use super::{Choice, Error, World, limits};
 use serde::{Deserialize, Serialize};
 use std::borrow::Cow;
+use std::rc::Rc;
 
 /// A position in a run: the moment `time_us`, after `after` events of exactly that moment. Unlike a
 /// count of events it still means the same when an earlier part of the run is edited.
@@ -79,6 +81,8 @@ pub struct Timeline {
     skipped: u32,
     /// How often a journal has been replaced.
     rewrites: u32,
+    /// After a rewind: the account at the end of the branch, with the number of steps there.
+    final_account: Option<(u64, Rc<Account>)>,
 }
 
 /// Where playing stopped.
@@ -172,6 +176,7 @@ impl Timeline {
             snapshots,
             skipped: 0,
             rewrites: 0,
+            final_account: None,
         })
     }
 
@@ -231,6 +236,13 @@ impl Timeline {
     /// seen. `None` if the system is doing its job or has none. In a run by hand, only reasons count.
     pub fn why_waiting(&self) -> Option<String> {
         Some(self.clock.world().names().within(&self.pulse.why_waiting(&self.clock)?))
+    }
+    /// The account as far as the active branch has been played, even after a rewind.
+    pub fn final_account(&self) -> Option<&Account> {
+        match &self.final_account {
+            Some((steps, account)) if *steps > self.step_count() => Some(account),
+            _ => self.clock.world().account(),
+        }
     }
     /// Entries of the journal that could not be done when their time came.
     pub fn skipped(&self) -> u32 {
@@ -449,6 +461,10 @@ impl Timeline {
         {
             return;
         }
+        let steps = self.step_count();
+        if self.final_account.as_ref().is_none_or(|(known, _)| *known < steps) {
+            self.final_account = self.clock.world().account.clone().map(|account| (steps, account));
+        }
         self.clock = snapshot.clock.clone();
         self.pulse = snapshot.pulse.clone();
         self.follower = snapshot.follower.clone();
@@ -501,6 +517,7 @@ impl Timeline {
         self.branches[active].end = (steps, self.now_us());
         self.snapshots.retain(|snapshot| snapshot.clock.world().steps() <= steps);
         self.record.truncate_future(steps);
+        self.final_account = None;
     }
 
     /// Adds a branch with this journal and seeks to `at` in it. The previous branch is unchanged.

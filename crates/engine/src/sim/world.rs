@@ -16,6 +16,7 @@ pub(super) use slot::NEVER;
 pub use slot::{Slot, Status, TimerSlot};
 pub use step::Step;
 
+use super::account::{Account, Moment};
 use super::erased::{Algorithm, Env, Part, PartsOf, Payload};
 use super::flights::Flights;
 use super::hash::{finish, fold, stable_hash};
@@ -103,6 +104,8 @@ pub struct World {
     groups: Rc<Vec<u8>>,
     operations: Rc<Vec<Operation>>,
     ghost: Option<Rc<Box<dyn Part>>>,
+    /// The clock keeps it. Other drivers have none.
+    pub(super) account: Option<Rc<Account>>,
     /// They change only the words about the run.
     pub(super) display_names: DisplayNames,
 }
@@ -147,6 +150,7 @@ impl World {
             groups: Rc::default(),
             operations: Rc::default(),
             ghost: checked.then(|| Rc::new(algorithm.ghost())),
+            account: None,
             display_names: DisplayNames::NONE,
         })
     }
@@ -218,7 +222,17 @@ impl World {
         let copies: u64 = self.copies.values().map(|count| u64::from(*count)).sum();
         (sent + copies).saturating_sub(self.flights.len() as u64)
     }
-    /// Client operations so far, in order of invocation.
+    /// The step that comes next, at the present time.
+    pub(super) fn moment(&self) -> Moment {
+        Moment { step: self.steps, time_us: self.now_us }
+    }
+    /// What every request so far has got. Only a clock keeps this, in a run that is checked or has
+    /// customers.
+    #[inline(always)]
+    pub fn account(&self) -> Option<&Account> {
+        self.account.as_deref()
+    }
+    /// The commands so far, in order of invocation. The requests of customers are not among them.
     pub fn operations(&self) -> &[Operation] {
         &self.operations
     }

@@ -126,6 +126,10 @@ impl Controller {
                 self.session.view_state.tool = PointerTool::Point;
                 self.intervene(interventions)?;
             }
+            Action::DoFor(faults, for_us) => self.cause_for(faults, for_us)?,
+            Action::SeekRequest(step) => self.seek_request(step)?,
+            Action::Customers(customers) => self.set_customers(customers)?,
+            Action::Regions(regions) => self.set_regions(regions)?,
             Action::PointerTool(tool) => self.aim(tool)?,
             Action::Set(setting) => self.set(setting)?,
             Action::ExtraRequests(is_on) => self.has_extra_requests = is_on,

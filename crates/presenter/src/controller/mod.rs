@@ -45,7 +45,7 @@ mod same_moves;
 pub mod search;
 mod session;
 mod setup;
-mod setup_words;
+pub(crate) mod setup_words;
 pub mod source;
 pub mod story;
 pub mod teach;
@@ -133,7 +133,7 @@ impl Controller {
         views: Rc<Views>,
         topic: &'static Topic,
     ) -> Result<Self, String> {
-        let run = OpenRun::first(&lesson, topic)?;
+        let run = OpenRun::first(&lesson, topic)?.for_page(&views)?;
         let mut session = Session::new(Place::first_of(&lesson), run);
         session.show_as_in(&views);
         session.run.show_names(&views);

@@ -71,6 +71,14 @@ impl Panels {
         self.promise.clone_from(&view.promise);
     }
 
+    /// Takes away the view's own pictures, and its pace.
+    pub fn show_stage_alone(&mut self) {
+        self.subject = None;
+        self.below = None;
+        self.first.clear();
+        self.lasts_us = None;
+    }
+
     /// Holds back a view that answers the bet for as long as that `is_open`.
     pub fn wait_for_bet(&mut self, is_open: bool) {
         let is_waiting = self.answers_bet && is_open;

@@ -97,15 +97,18 @@ impl Action {
             | Action::StepBack
             | Action::SeekStep(_)
             | Action::SeekTime(_)
+            | Action::SeekRequest(_)
             | Action::PauseAt(_) => Kind::Seek,
 
             Action::Decide(_) => Kind::Decide,
             Action::PointerTool(_) => Kind::Aim,
             Action::Do(what) => Kind::Move(slice::from_ref(what)),
-            Action::DoAll(all) => Kind::Move(all),
+            Action::DoAll(all) | Action::DoFor(all, _) => Kind::Move(all),
             Action::Edit(_) | Action::Redo => Kind::Edit,
             Action::Set(Setting::Param(..) | Setting::Network(..)) => Kind::ChangeSetting,
-            Action::Set(Setting::Nodes(_) | Setting::Seed(_)) => Kind::ChangeCluster,
+            Action::Set(Setting::Nodes(_) | Setting::Seed(_))
+            | Action::Customers(_)
+            | Action::Regions(_) => Kind::ChangeCluster,
 
             Action::Algorithm(_)
             | Action::RestorePreset
@@ -138,6 +141,7 @@ impl Action {
                 | Comparing::GoToParting
                 | Comparing::Figure(_)
                 | Comparing::Measure(..)
+                | Comparing::Review(_)
                 | Comparing::Stop,
             ) => Kind::Unlock,
 

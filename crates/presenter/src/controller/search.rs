@@ -93,7 +93,7 @@ impl Explore {
         let is_over = match &news {
             TaskUpdate::Search(report) => report.is_over(),
             TaskUpdate::Shrink(shrunk) => shrunk.is_over,
-            TaskUpdate::Thousand(_) | TaskUpdate::Refused(_) => true,
+            TaskUpdate::Thousand(_) | TaskUpdate::Review(_) | TaskUpdate::Refused(_) => true,
         };
         (asked.news, asked.elapsed_ms, asked.is_running) = (Some(news), elapsed_ms, !is_over);
     }
@@ -134,7 +134,10 @@ impl Asked {
                 let first = shrunk.journal.first().map_or(Position::default(), |entry| entry.at);
                 Some((&shrunk.journal, first))
             }
-            TaskUpdate::Shrink(_) | TaskUpdate::Thousand(_) | TaskUpdate::Refused(_) => None,
+            TaskUpdate::Shrink(_)
+            | TaskUpdate::Thousand(_)
+            | TaskUpdate::Review(_)
+            | TaskUpdate::Refused(_) => None,
         }
     }
 
@@ -147,7 +150,10 @@ impl Asked {
     pub fn map(&self) -> Option<&Map> {
         match self.news.as_ref()? {
             TaskUpdate::Search(report) => report.map.as_ref(),
-            TaskUpdate::Shrink(_) | TaskUpdate::Thousand(_) | TaskUpdate::Refused(_) => None,
+            TaskUpdate::Shrink(_)
+            | TaskUpdate::Thousand(_)
+            | TaskUpdate::Review(_)
+            | TaskUpdate::Refused(_) => None,
         }
     }
 }

@@ -135,6 +135,9 @@ impl Session {
         let usual = View::default();
         let view = view.unwrap_or(&usual);
         self.panels.adopt(view, &self.run.exhibits);
+        if self.run.scenario.params.has_places() {
+            self.panels.show_stage_alone();
+        }
         self.view_state.stage_mode = StageMode::Idea;
         self.view_from(view.eyes.map(NodeId));
         // In the lab, a tool stays open from run to run.

@@ -60,6 +60,8 @@ fn adapted(step: &Entry, base: &Scenario, setup: &Scenario) -> Option<Entry> {
             *node = counterpart(*node, base, setup)?;
             true
         }
+        // Customers take the place of the script's clients, and regions change what its faults hit.
+        _ if setup.params.has_places() && !base.params.has_places() => false,
         // In a cluster of another size, a node's number may belong to another role.
         _ => setup.nodes == base.nodes,
     };
@@ -124,7 +126,10 @@ impl OpenRun {
         let bare = Scenario { journal: Vec::new(), moment: Bookmark::default(), ..setup.clone() };
         let steps = base.journal.iter().filter_map(|step| adapted(step, base, &bare));
         let mut journal = Vec::from_iter(steps);
-        if setup.nodes != base.nodes && !base.journal.is_empty() {
+        if setup.nodes != base.nodes
+            && !base.journal.is_empty()
+            && setup.params.customers().is_none()
+        {
             merge(&mut journal, requests_at_another_size(base, &bare));
         }
         Scenario { journal, ..bare }

@@ -79,6 +79,7 @@ impl Controller {
             }
         }
 
+        parts.extend(crate::customers::words::setup(&setup.params, &given.params));
         parts.extend(differences(&given.network, &setup.network));
         for entry in &setup.journal {
             if let Intervention::Network { scope, conditions: Some(own) } = entry.what {
@@ -132,7 +133,7 @@ pub(super) fn cluster(size: Size, nodes: u16) -> String {
 }
 
 /// "mean service time 10 ms", or "N = 5" for a label that ends with its symbol.
-pub(super) fn param(spec: &ParamSpec, value: i64) -> String {
+pub(crate) fn param(spec: &ParamSpec, value: i64) -> String {
     let words = param_in_words(spec, value);
     let bracketed = spec.label.strip_suffix(')').and_then(|label| label.rsplit('(').next());
     if let Some(symbol) = bracketed.filter(|text| text.chars().count() == 1) {

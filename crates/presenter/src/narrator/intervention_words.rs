@@ -96,7 +96,9 @@ fn other(choice: &Choice, timeline: &Timeline) -> String {
         }
         // Not every node has a disk to restart from.
         Choice::Restart(node) => format!("{} restarts", world.names().full(*node)),
-        Choice::Partition(groups) => partition(groups, world.names()),
+        Choice::Partition(groups) => {
+            partition(groups.get(..world.active_nodes().into()).unwrap_or(groups), world.names())
+        }
         Choice::Fire(timer) => {
             let name = world.algorithm().timer(timer.code).map_or("timer", |info| info.name);
             format!("the timer \u{201c}{name}\u{201d} of {} fires", world.names().full(timer.node))

@@ -4,6 +4,7 @@ use super::intervention_words::{
     as_sentence, refusal_in_words, refused_at_once, together_in_words,
 };
 use super::{Record, Sentence, What};
+use crate::customers::regions::struck;
 use engine::sim::{Bindings, Choice, Intervention, Timeline, World, capital};
 use lessons::{Caption, goal};
 
@@ -81,6 +82,10 @@ fn entries_in_words(
     captions: &[Caption],
 ) -> Option<String> {
     let in_words = |(step, what): &(u64, Intervention)| entry_in_words(*step, what, run, captions);
+    if let Some((region, deed)) = struck(entries.iter().map(|(_, what)| what), run.clock().world())
+    {
+        return Some(format!("{region} is {deed}."));
+    }
     if entries.len() > 2 {
         return together_in_words(entries, run);
     }

@@ -68,6 +68,8 @@ pub struct Arrangement {
     pub(super) clients: Option<Point>,
     /// The circle that the nodes stand on, if their plan has one.
     pub(super) oval: Oval,
+    /// The boxes that they stand in, if their plan has any.
+    pub boxes: Vec<Area>,
     /// The group of each node, as it was when they were placed; empty without a partition.
     pub groups: Vec<u8>,
     /// The size of all nodes.
@@ -169,6 +171,7 @@ impl Arrangement {
             staging,
             hung: Vec::new(),
             oval: Oval::default(),
+            boxes: Vec::new(),
             clients: None,
             groups: Vec::new(),
             card: Card::default(),
@@ -176,7 +179,7 @@ impl Arrangement {
         };
 
         if trial.follow_plan() {
-            trial.groups = world.groups().to_vec();
+            trial.groups = trial.shown_groups(world);
             return trial;
         }
 
@@ -280,7 +283,11 @@ impl Arrangement {
         }
         sides
     }
-    /// All nodes.
+    /// The group of each node that is drawn; empty without a partition.
+    pub fn shown_groups(&self, world: &World) -> Vec<u8> {
+        world.groups().iter().copied().take(self.places.len()).collect()
+    }
+    /// All nodes that are drawn.
     pub fn nodes(&self) -> impl Iterator<Item = NodeId> + use<> {
         (0..).map(NodeId).take(self.places.len())
     }

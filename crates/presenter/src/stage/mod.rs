@@ -13,6 +13,7 @@ pub mod knobs;
 pub mod lanes;
 pub mod menu;
 pub mod picture;
+pub mod places;
 mod plan;
 pub mod repair;
 pub mod room;

@@ -44,7 +44,7 @@ impl Oval {
 }
 
 /// A card with a name of this size. It has a line of state if its size of `text` is not 0.
-fn card((width, height): (f32, f32), title: f32, text: f32) -> Card {
+pub(super) fn card((width, height): (f32, f32), title: f32, text: f32) -> Card {
     Card { width, height, title, text, lines: u8::from(text > 0.0), ..Card::default() }
 }
 
@@ -54,6 +54,10 @@ impl Arrangement {
         match self.staging.plan.clone() {
             Plan::Row => self.stand_in_row(),
             Plan::Circle(places) => self.stand_in_circle(&places),
+            Plan::Places(places) => {
+                self.stand_in_places(&places);
+                true
+            }
             _ => false,
         }
     }

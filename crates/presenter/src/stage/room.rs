@@ -54,6 +54,7 @@ impl Room {
     pub fn new(arranged: &Arrangement, scene: &Scene) -> Self {
         let mut taken = Vec::from_iter(arranged.places.iter().map(|at| arranged.taken(*at)));
         taken.extend(arranged.clients_row().map(|[figure, _]| figure));
+        taken.extend(arranged.box_labels());
         let routes = Routes::across(arranged, scene);
         if routes.is_none() {
             taken.extend(arranged.hung_drawings(scene));

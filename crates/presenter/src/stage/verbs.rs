@@ -82,7 +82,8 @@ pub fn press(tool: PointerTool, world: &World) -> Action {
 pub fn after_partition(world: &World) -> PointerTool {
     let groups = world.groups();
     let apart = Vec::from_iter(nodes(world).filter(|node| is_apart(*node, groups)));
-    let has_room = 2 * (apart.len() + 1) <= groups.len() && !Layout::is_crowd(world.nodes());
+    let has_room =
+        2 * (apart.len() + 1) <= nodes(world).count() && !Layout::is_crowd(world.nodes());
     let has_two_sides = groups.iter().all(|group| *group < 2);
     let first = apart.first().filter(|_| has_room && has_two_sides);
     first.map_or(PointerTool::Point, |first| PointerTool::Join(*first))
@@ -115,5 +116,5 @@ pub fn name(thing: Selected, world: &World) -> String {
 }
 
 fn nodes(world: &World) -> impl Iterator<Item = NodeId> {
-    (0..world.nodes()).map(NodeId)
+    (0..world.active_nodes()).map(NodeId)
 }

@@ -69,6 +69,8 @@ impl Difference {
                 let entry = other.entry()?;
                 other.nodes = scenario.nodes.clamp(entry.nodes.0, entry.nodes.2);
                 other.params = Params::defaults(entry.algorithm.params());
+                other.params.set_customers(scenario.params.customers());
+                other.params.set_regions(scenario.params.regions().cloned());
                 for (index, value) in (0u16..).zip(scenario.params.values()) {
                     if let Some(index) =
                         same_param(scenario.entry()?.algorithm, entry.algorithm, index, *value)

@@ -9,6 +9,7 @@ use super::origin::{Origin, RawOrigin};
 use super::{LinkError, VERSION_SECTIONS};
 use crate::compare::Difference;
 use crate::names::Renames;
+use engine::sim::{Customers, Params, Regions};
 use serde::{Deserialize, Serialize};
 
 /// [`RawDifference`].
@@ -23,6 +24,10 @@ const READING: u8 = 3;
 const RANGE: u8 = 4;
 /// The pairs of [`Renames`]: `Vec<(usual name, name)>`.
 const NAMES: u8 = 5;
+/// [`Regions`].
+const REGIONS: u8 = 6;
+/// [`Customers`].
+const CUSTOMERS: u8 = 8;
 
 pub(super) type RawSections<'a> = Vec<(u8, &'a [u8])>;
 
@@ -41,12 +46,15 @@ pub(super) struct Sections<'a> {
     pub origin: Option<RawOrigin<'a>>,
     pub reading: RawReading<'a>,
     pub names: Renames,
+    pub regions: Option<Regions>,
+    pub customers: Option<Customers>,
 }
 
 pub(super) fn encode(
     origin: Option<&Origin>,
     difference: Option<Difference>,
     names: &Renames,
+    params: &Params,
 ) -> Vec<u8> {
     let mut sections = Vec::new();
     sections.extend(difference.and_then(RawDifference::of).map(|raw| (DIFFERENCE, bytes_of(&raw))));
@@ -61,6 +69,8 @@ pub(super) fn encode(
     if !names.is_empty() {
         sections.push((NAMES, bytes_of(&names.pairs())));
     }
+    sections.extend(params.regions().map(|regions| (REGIONS, bytes_of(regions))));
+    sections.extend(params.customers().map(|customers| (CUSTOMERS, bytes_of(&customers))));
     bytes_of(&sections)
 }
 
@@ -80,6 +90,8 @@ pub(super) fn decode(raw: RawSections<'_>) -> Result<Sections<'_>, LinkError> {
             ORIGIN => sections.origin = Some(whole(bytes)?),
             READING => sections.reading = whole(bytes)?,
             NAMES => sections.names = Renames::checked(whole(bytes)?).ok_or(LinkError::Damaged)?,
+            REGIONS => sections.regions = Some(whole(bytes)?),
+            CUSTOMERS => sections.customers = Some(whole(bytes)?),
             _ if tag % 2 == 1 => {}
             _ => return Err(LinkError::Newer(VERSION_SECTIONS)),
         }

@@ -200,6 +200,9 @@ impl Walks {
 /// The world, journal, and position at a scenario's bookmark, or just after all nodes have started
 /// if that is later.
 fn start(scenario: &Scenario) -> Result<(World, Vec<Entry>, Position), String> {
+    if scenario.params.customers().is_some() {
+        return Err("A search can't follow customers. Turn them off in Settings first.".to_owned());
+    }
     let mut timeline = scenario.timeline().map_err(|why| why.to_string())?;
     let after = scenario.journal.iter().take_while(|entry| entry.at.time_us == 0).fold(
         u32::from(scenario.nodes),

@@ -1,6 +1,9 @@
 //! Serializable tasks for a worker, and their progress updates. Independent of the Web Worker API.
 
 use super::{Inquiry, Report, Search};
+use crate::challenge::Extras;
+use crate::compare::Difference;
+use crate::review::{Review, Reviewed, SEEDS};
 use crate::thousand::{Sampled, Sampling, Thousand};
 use crate::{Scenario, base64, link};
 use engine::check::shrink::Minimiser;
@@ -27,12 +30,24 @@ pub enum Task {
     },
     /// Measure it with a thousand other seeds.
     Thousand(Sampling),
+    /// Review it beside the run that its link compares it with.
+    Review,
 }
 
 impl Task {
     /// The task with its scenario, as one text.
     pub fn to_text(&self, scenario: &Scenario) -> Result<String, String> {
-        let link = link::encode(scenario).map_err(|why| why.to_string())?;
+        self.to_text_compared(scenario, None)
+    }
+
+    /// The same with the difference of a second run.
+    pub fn to_text_compared(
+        &self,
+        scenario: &Scenario,
+        difference: Option<Difference>,
+    ) -> Result<String, String> {
+        let link = link::encode_compared(scenario, &Extras::default(), None, difference);
+        let link = link.map_err(|why| why.to_string())?;
         // Writing into memory cannot fail: every type here has a definite length.
         Ok(format!("{link} {}", base64::encode(&postcard::to_vec(self).unwrap_or_default())))
     }
@@ -47,6 +62,8 @@ pub enum TaskUpdate {
     Shrink(Shrunk),
     /// What runs have measured so far.
     Thousand(Sampled),
+    /// How far a review has come.
+    Review(Box<Reviewed>),
     /// It cannot be done, for this reason.
     Refused(String),
 }
@@ -72,6 +89,8 @@ pub enum Work {
     Shrink(Box<Minimiser>, u32),
     /// Runs that are measured.
     Thousand(Box<Thousand>),
+    /// Two setups that are reviewed.
+    Review(Box<Review>),
 }
 
 impl Work {
@@ -81,8 +100,8 @@ impl Work {
             "This page and its code are from different versions of the site. Reload the page."
                 .to_owned()
         };
-        let (scenario, task) = text.split_once(' ').ok_or_else(damaged)?;
-        let scenario = link::decode(scenario, topics).map_err(|error| error.to_string())?;
+        let (link, task) = text.split_once(' ').ok_or_else(damaged)?;
+        let scenario = link::decode(link, topics).map_err(|error| error.to_string())?;
         let bytes = base64::decode(task).ok_or_else(damaged)?;
         match postcard::from_bytes(&bytes).map_err(|_| damaged())? {
             Task::Search(search) => Inquiry::new(&scenario, &search).map(Work::Search),
@@ -101,6 +120,10 @@ impl Work {
             }
             Task::Thousand(sampling) => {
                 Thousand::new(scenario, sampling).map(|thousand| Work::Thousand(Box::new(thousand)))
+            }
+            Task::Review => {
+                let difference = link::difference(link).ok_or_else(damaged)?;
+                Ok(Work::Review(Box::new(Review::new(&scenario, difference)?)))
             }
         }
     }
@@ -123,6 +146,12 @@ impl Work {
             }
             Work::Thousand(thousand) => match thousand.go_on() {
                 Ok(sampled) => (TaskUpdate::Thousand(sampled.clone()), sampled.is_over),
+                Err(why) => (TaskUpdate::Refused(why), true),
+            },
+            Work::Review(review) => match review.go_on() {
+                Ok(so_far) => {
+                    (TaskUpdate::Review(Box::new(so_far.clone())), so_far.seeds() == SEEDS)
+                }
                 Err(why) => (TaskUpdate::Refused(why), true),
             },
         }

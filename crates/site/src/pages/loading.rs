@@ -42,7 +42,7 @@ struct Row {
 
 #[rustfmt::skip]
 fn row(runs: Runs) -> Row {
-    const PANELS: Parts = &["drawers", "diagram", "tools", "exports", "moves", "menus", "guides", "worker", "judge"];
+    const PANELS: Parts = &["drawers", "diagram", "tools", "exports", "moves", "menus", "guides", "customers", "worker", "judge"];
     const CHECKLIST: Parts = &["checklist", CATALOG, SHEET];
     const GRADING: Parts = &["intake", "workbench", "checker", "exercises", CATALOG, TOPICS, "all-topics"];
     const CHECKER: Parts = &["checker"];
@@ -75,6 +75,9 @@ fn in_first_picture(runs: Runs, body: &str) -> Vec<&'static str> {
     }
     if matches!(runs, Runs::Lesson(_) | Runs::Sandbox(_)) && opens_with_diagram(body) {
         parts.push("diagram");
+    }
+    if body.contains(r#"class="layer-places""#) {
+        parts.push("customers");
     }
     // A run that opens broken looks for its fix at once.
     if matches!(runs, Runs::Lesson(_)) && body.contains(r#"data-state="broken" class="promise""#) {
@@ -157,9 +160,12 @@ fn files(part: &str, runs: Runs, program: &Program) -> Vec<String> {
         Some(topic) => topic.algorithms.iter().any(|entry| entry.workload.is_some()),
         None => matches!(runs, Runs::Judge),
     };
+    let mut algorithms = topic.into_iter().flat_map(|topic| topic.algorithms);
+    let has_store = algorithms.any(|entry| entry.algorithm.store().is_some());
 
     match part {
         "judge" if !has_history => Vec::new(),
+        "customers" if !has_store => Vec::new(),
         // Grading may need any of them, also offline.
         "all-topics" => {
             let topics = program.parts.keys().filter(|part| part.starts_with("topic_"));

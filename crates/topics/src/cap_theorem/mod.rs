@@ -139,8 +139,9 @@ impl Protocol for ReplicatedRegister {
             Command::Write(value) => Some(value),
             Command::Read => None,
         };
-        if !node.volatile.is_down {
-            clients::serve(node, Client::Command(id), writes, cx);
-        }
+        clients::serve(node, Client::Command(id), writes, cx);
+    }
+    fn on_customer(node: &mut This<'_>, id: CommandId, writes: Option<u32>, cx: &mut Cx<'_>) {
+        clients::serve(node, Client::Command(id), writes.map(i64::from), cx);
     }
 }

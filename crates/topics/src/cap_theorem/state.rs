@@ -52,14 +52,14 @@ impl From<quorum_register::Message> for Message {
 }
 
 impl Message {
-    /// Whether it carries that value.
-    pub fn brings(&self, value: i64) -> bool {
+    /// Whether it carries a value that is wanted.
+    pub fn brings(&self, is_wanted: impl Fn(i64) -> bool) -> bool {
         match self {
             Message::Quorum(quorum_register::Message::State { register, .. })
             | Message::Quorum(quorum_register::Message::Store { register, .. }) => {
-                register.value == value
+                is_wanted(register.value)
             }
-            Message::Push(copy) => copy.values.iter().any(|register| register.value == value),
+            Message::Push(copy) => copy.values.iter().any(|register| is_wanted(register.value)),
             Message::Quorum(_) | Message::Compare(_) => false,
         }
     }

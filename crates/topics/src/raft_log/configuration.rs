@@ -28,9 +28,10 @@ impl Change {
     }
 
     pub fn decode(op: Op) -> Option<Self> {
-        match op {
-            Op::Write(number @ REMOVE..) => Some(Change::Remove(NodeId(number - REMOVE))),
-            Op::Write(number @ ADD..) => Some(Change::Add(NodeId(number - ADD))),
+        let Op::Write(number) = op else { return None };
+        match u16::try_from(number).ok()? {
+            number @ REMOVE.. => Some(Change::Remove(NodeId(number - REMOVE))),
+            number @ ADD.. => Some(Change::Add(NodeId(number - ADD))),
             _ => None,
         }
     }

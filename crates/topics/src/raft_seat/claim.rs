@@ -25,7 +25,7 @@ impl Buyer {
     /// Whose claim an entry of the log is. Raft takes it for a write of the buyer's number.
     pub fn of_op(op: Op) -> Option<Buyer> {
         let Op::Write(number) = op else { return None };
-        Buyer::ALL.get(usize::from(number)).copied()
+        Buyer::ALL.get(number as usize).copied()
     }
     fn named(name: &str) -> Result<Buyer, String> {
         let found = Buyer::ALL.into_iter().find(|buyer| buyer.name() == name.trim());

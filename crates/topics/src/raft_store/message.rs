@@ -2,6 +2,7 @@
 
 use super::RaftMessage;
 use super::request::{Command, Request};
+use super::rules::direct::Direct;
 use crate::joined;
 use crate::leader_election::raft::Term;
 use engine::sim::{MessageKind, Messages, NodeId, Tone, capital};
@@ -77,6 +78,9 @@ impl Messages for Message {
         match self {
             Message::Raft(message) => match message.only_op().and_then(Command::decode) {
                 Some(command) => format!("Log: {}", command.words()),
+                None if message.only_op().and_then(Direct::decode).is_some() => {
+                    "Log a request".to_owned()
+                }
                 None => message.label(),
             },
             Message::Request(request) => capital(&request.command.words()),

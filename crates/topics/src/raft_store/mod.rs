@@ -1,10 +1,11 @@
 //! A key-value store on Raft: Ongaro, "Consensus: Bridging Theory and Practice", 2014, §6.2 to §6.4.
 //!
 //! The last two nodes are clients. The others are servers, and run lesson 8's Raft rule for rule.
+//! Customers take the place of the two clients.
 //! Left out: sessions that expire, snapshots, and reads at followers.
 //!
 //! - `request`, `message`, `params`: what there is.
-//! - `client`, `server`, `reads`, `machine`: what happens.
+//! - `client`, `server`, `direct`, `reads`, `machine`: what happens.
 //! - `spec`, `show`: what an observer sees.
 
 mod message;
@@ -12,6 +13,7 @@ mod params;
 mod request;
 mod rules {
     pub mod client;
+    pub mod direct;
     mod machine;
     mod reads;
     pub mod server;
@@ -28,6 +30,7 @@ use engine::sim::{
 use message::Message;
 use request::{Command, Serial};
 use rules::client::Client;
+use rules::direct::Direct;
 use rules::server::{self, Server, ServerDisk, ServerMemory};
 use spec::history;
 
@@ -172,11 +175,26 @@ impl Protocol for Store {
         }
     }
     fn on_command(node: &mut Node<'_, Self>, id: CommandId, command: &Command, cx: &mut Cx<'_>) {
+        let has_customers = cx.params().customers().is_some();
         match (&mut *node.stable, &mut *node.volatile) {
-            (Disk::Client(serial), Memory::Client(client)) => {
+            (Disk::Client(serial), Memory::Client(client)) if !has_customers => {
                 client.begin(serial, id, *command, cx);
             }
+            (Disk::Server(disk), Memory::Server(memory)) if has_customers => {
+                let direct = Direct { key: command.key, writes: command.writes.map(u32::from) };
+                Server { disk, memory }.on_direct(id, direct, cx);
+            }
+            (Disk::Client(_), _) => {
+                cx.reply(id, Outcome::Refused("customers have taken its place"))
+            }
             _ => cx.reply(id, Outcome::Refused("only clients make requests")),
+        }
+    }
+    fn on_customer(node: &mut Node<'_, Self>, id: CommandId, writes: Option<u32>, cx: &mut Cx<'_>) {
+        if let (Disk::Server(disk), Memory::Server(memory)) =
+            (&mut *node.stable, &mut *node.volatile)
+        {
+            Server { disk, memory }.on_direct(id, Direct { key: 0, writes }, cx);
         }
     }
 }

@@ -61,7 +61,7 @@ impl Command {
 
     /// What an entry asks for; `None` for a leader's empty one.
     pub fn decode(op: Op) -> Option<Self> {
-        let Op::Write(bits) = op else { return None };
+        let bits = bits(op)?;
         let writes = Some((bits & 0xf) as u8).filter(|value| *value != 0);
         Some(Command { key: usize::from((bits >> 4) & 1), writes })
     }
@@ -77,6 +77,12 @@ impl Command {
             None => format!("read {}", self.key_name()),
         }
     }
+}
+
+/// The bits of an entry that a client has asked for.
+fn bits(op: Op) -> Option<u16> {
+    let Op::Write(bits) = op else { return None };
+    bits.try_into().ok()
 }
 
 /// A command under its id, which a retry keeps (§6.3).
@@ -105,7 +111,7 @@ impl Request {
 
     /// `None` for a leader's empty entry.
     pub fn decode(op: Op, nodes: u16) -> Option<Self> {
-        let Op::Write(bits) = op else { return None };
+        let bits = bits(op)?;
         let client = NodeId(servers(nodes) + ((bits >> 5) & 1));
         Some(Request { client, serial: bits >> 6, command: Command::decode(op)? })
     }

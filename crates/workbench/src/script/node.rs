@@ -157,6 +157,8 @@ impl State {
             Input::Timer(code) => {
                 self.run(&mut step, Call::of(handlers.timers[code as usize].function), None)
             }
+            // A script is no store.
+            Input::Customer(..) => {}
             Input::Command(id, asked)
                 if let Some(single) = loaded.task.requests[usize::from(asked.command)].batch_of =>
             {

@@ -4,6 +4,7 @@ use super::drawing::{self, Pen, region, table};
 use super::message::{self, MessageMarkProps};
 use super::node::{self, NodeMarkProps};
 use super::{call, cut, link, motion, tag, trail};
+use crate::ui::pictures::customers;
 use crate::ui::widgets::part::keyed;
 use crate::ui::widgets::svg::{layer, rounded};
 use presenter::action::Selected;
@@ -46,6 +47,7 @@ fn ground(pen: &Pen<'_>) -> Html {
     html! {
         <>
             { for table::ground(arranged, pen.scene) }
+            { customers::boxes(&pen.picture.key.run, &pen.picture.key.arranged) }
             { region::view(&pen.scene.regions, arranged) }
             { subjects(pen.picture) }
             { link::view(&pen.picture.links, arranged.names) }

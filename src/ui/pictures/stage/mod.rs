@@ -40,7 +40,7 @@ mod trail;
 use crate::sim::scene::{Knob, Scene, Staging};
 use crate::sim::{Choice, DisplayNames, Intervention, Layout, MessageId, NodeId};
 use crate::ui::browser::measure::{STAGE_AT_FIRST, SizeWatch};
-use crate::ui::pictures::exhibits;
+use crate::ui::pictures::{customers, exhibits};
 use crate::ui::widgets::flag::flag;
 use drawing::Pen;
 use gloo::events::EventListener;
@@ -365,6 +365,7 @@ impl Component for Stage {
                     { hand.unwrap_or_default() }
                 </svg>
                 { for self.scene.documents.clone().map(|documents| exhibits::on_stage(documents, Rc::clone(&self.arranged), ctx.props())) }
+                { customers::menus(run, &self.arranged, view_state.tool, act) }
                 if run.trimming.is_none() { { tools::view(ctx, picture, &self.news, is_moved && !is_first_drag) } }
                 { self.view_knobs(ctx) }
                 if run.trimming.is_none() { { flights::view(ctx, picture, self.listing.is_some()) } }

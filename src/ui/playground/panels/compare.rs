@@ -1,6 +1,7 @@
-//! The Compare panel: two runs side by side, or this run against a thousand others.
+//! The Compare panel: two runs side by side, or this run against a thousand others. With customers, it
+//! leads with what they get in two setups.
 
-use super::{PanelsProps, thousand};
+use super::{PanelsProps, review, thousand};
 use crate::scenario::compare::Difference;
 use crate::scenario::export::{choice_in_words, value_in_words};
 use crate::sim::{Intervention, ParamKind, Timeline};
@@ -27,6 +28,15 @@ const SIDES: &str =
 
 /// The panel.
 pub fn view(props: &PanelsProps) -> Html {
+    if props.run.scenario.params.customers().is_some() {
+        let body = html! { <>{ choose(props) }{ review::view(props) }</> };
+        return html! {
+            <div class="compare">
+                { section("compare-review", "Does it help?", body) }
+                if let Some(split) = &props.split { { section("compare-two", "Two runs side by side", other_run(split, props)) } }
+            </div>
+        };
+    }
     let two = match &props.split {
         Some(split) => other_run(split, props),
         None => choose(props),
@@ -50,7 +60,10 @@ fn offers(run: &Run) -> Vec<(String, Difference)> {
     let mut offers = Vec::new();
     let specs = timeline.setup().algorithm.params();
     let range = timeline.setup().algorithm.tuning().range;
-    for (index, spec) in (0u16..).zip(specs) {
+    let has_customers = run.scenario.params.customers().is_some();
+    let store = timeline.setup().algorithm.store().filter(|_| has_customers);
+    let replaced = store.map_or(&[][..], |store| store.replaced);
+    for (index, spec) in (0u16..).zip(specs).filter(|(_, spec)| !replaced.contains(&spec.name)) {
         let now = last_value(&timeline, index);
         if let Some(range) = range.filter(|range| [range.least, range.most].contains(&index)) {
             if index == range.least {
@@ -73,11 +86,17 @@ fn offers(run: &Run) -> Vec<(String, Difference)> {
         offers.push((words, Difference::Param { index, value }));
     }
     for (index, entry) in (0u8..).zip(run.scenario.topic.algorithms) {
-        if index != run.scenario.algorithm {
+        let can_run =
+            run.scenario.params.validate_places(entry.algorithm, run.scenario.nodes).is_ok();
+        if index != run.scenario.algorithm && can_run {
             offers.push((entry.name.to_owned(), Difference::Algorithm(index)));
         }
     }
-    offers.push(("Another seed".to_owned(), Difference::Seed(run.scenario.seed.wrapping_add(1))));
+    // A review plays many seeds anyway.
+    if !has_customers {
+        offers
+            .push(("Another seed".to_owned(), Difference::Seed(run.scenario.seed.wrapping_add(1))));
+    }
     offers
 }
 
@@ -110,6 +129,7 @@ fn choose(props: &PanelsProps) -> Html {
     let offers = offers(run);
     let wanted = compare
         .difference
+        .or(props.split.as_ref().map(|split| split.difference))
         .filter(|wanted| differs(run, *wanted))
         .unwrap_or_else(|| first_difference(run));
     let chosen = offers.iter().position(|(_, offer)| is_same_thing(*offer, wanted)).unwrap_or(0);
@@ -128,6 +148,21 @@ fn choose(props: &PanelsProps) -> Html {
             .map_or("", |spec| spec.help),
         _ => "",
     };
+    if run.scenario.params.customers().is_some() {
+        let review = Action::Compare(Comparing::Review(wanted));
+        return html! {
+            <div class="compare-ask">
+                { pick("What is different", "", &names, chosen, onset) }
+                { value(props, wanted) }
+                <div class="menu-acts">
+                    <button class="btn btn-main" type="button" id="review-go" onclick={emits(act, review)}>{ "Compare" }</button>
+                    if props.split.is_none() {
+                        <button class="btn" type="button" id="compare-go" onclick={emits(act, begin)}>{ "Watch both" }</button>
+                    }
+                </div>
+            </div>
+        };
+    }
     html! {
         <>
             { note(OTHER) }

@@ -2,7 +2,9 @@
 //! Knows no algorithm.
 
 use super::{PanelsProps, pills};
-use crate::sim::{MessageKind, Outcome, Tally, Timeline};
+use crate::sim::account::Account;
+use crate::sim::{MessageKind, Tally, Timeline};
+use presenter::customers::words::wrong_answers;
 use presenter::words;
 use yew::prelude::*;
 
@@ -55,15 +57,9 @@ fn numbers(tally: &Tally) -> Html {
 
 /// What the numbers come to, a sentence each.
 fn sentences(timeline: &Timeline, total: &Tally) -> Vec<String> {
-    let operations = timeline.clock().world().operations();
-    let completed = operations
-        .iter()
-        .filter(|operation| matches!(operation.done, Some((_, Outcome::Done(_)))))
-        .count();
-    let (asked, completed) = (
-        u64::try_from(operations.len()).unwrap_or(u64::MAX),
-        u64::try_from(completed).unwrap_or(u64::MAX),
-    );
+    let totals = timeline.clock().world().account().map(Account::totals);
+    let asked = totals.map_or(0, |totals| u64::from(totals.asked));
+    let completed = totals.map_or(0, |totals| u64::from(totals.answered()));
     let mut sentences = Vec::new();
     match words::ratio(total.sent, completed) {
         Some(each) => sentences.push(format!(
@@ -75,6 +71,10 @@ fn sentences(timeline: &Timeline, total: &Tally) -> Vec<String> {
             sentences.push(format!("No operation has completed yet ({asked} requested)."))
         }
         None => {}
+    }
+    let wrong = totals.map(wrong_answers).unwrap_or_default();
+    if !wrong.is_empty() {
+        sentences.push(format!("Among them: {}.", wrong.join(", ")));
     }
     let now_us = timeline.now_us();
     let per_second = |amount: u64| words::ratio(amount.saturating_mul(1_000), now_us / 1_000);

@@ -398,7 +398,7 @@ fn sentence(asked: &Asked, world: &World) -> (Option<&'static str>, String) {
     match (&asked.task, &asked.news) {
         (_, Some(TaskUpdate::Refused(why))) => (Some("fault"), why.clone()),
         // A search never receives `Thousand` updates.
-        (_, None | Some(TaskUpdate::Thousand(_))) => {
+        (_, None | Some(TaskUpdate::Thousand(_) | TaskUpdate::Review(_))) => {
             (UNDECIDED, if asked.is_running { "Searching." } else { "Stopped." }.to_owned())
         }
         (Task::Search(search), Some(TaskUpdate::Search(report))) if report.is_over() => {

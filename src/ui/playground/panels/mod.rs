@@ -10,6 +10,7 @@ mod invariants;
 mod legend;
 mod log;
 mod pills;
+mod review;
 mod rules;
 mod saving;
 pub mod settings;

@@ -58,7 +58,15 @@ pub struct Link {
 impl Link {
     /// The link for a scenario and its extras.
     pub fn of(scenario: &Scenario, extras: &Extras) -> Result<Self, Invalid> {
-        let text = link::encode_with(scenario, extras)?;
+        Self::of_pair(scenario, extras, None)
+    }
+    /// The same, with the difference of a second run.
+    pub fn of_pair(
+        scenario: &Scenario,
+        extras: &Extras,
+        difference: Option<Difference>,
+    ) -> Result<Self, Invalid> {
+        let text = link::encode_compared(scenario, extras, None, difference)?;
         Ok(Link { text, page: page::address() })
     }
     /// The link for a run's current moment, including any challenge.

@@ -63,6 +63,8 @@ pub(super) fn lane(state: &Controller, scale: &Scale, act: &Callback<Action>) ->
     let reach = scale.position(end_us);
     let position = |place: usize| match place.checked_sub(played) {
         None => scale.position(chips[place].time_us()),
+        // With customers the scale is even, and reaches to the last chip.
+        Some(_) if state.session().has_customers() => scale.position(chips[place].time_us()),
         Some(ahead) => {
             reach + (POSITIONS - reach) * (ahead + 1) as f64 / (chips.len() - played + 1) as f64
         }
@@ -71,14 +73,19 @@ pub(super) fn lane(state: &Controller, scale: &Scale, act: &Callback<Action>) ->
     let named = chips.iter().rposition(|chip| chip.slides() && !chip.is_repair());
     let named = named.unwrap_or(chips.len() - 1);
     let has_hint = state.suggests_sliding();
+    let world = timeline.clock().world();
+    let timed = |place: usize| {
+        chips.get(place)?.timed_words(chips.get(place + 1)?, &timeline.branch().journal, world)
+    };
     let cells = chips.iter().enumerate().map(|(place, chip)| {
+        let is_in_timed = place.checked_sub(1).and_then(timed).is_some();
         let width = if place + 1 < chips.len() { position(place + 1) - position(place) } else { 0.0 };
         let is_named = place == named;
         let side = if position(place) < POSITIONS / 2.0 { "right" } else { "left" };
         let is_free = if side == "right" { place + 1 == chips.len() } else { place == 0 };
         html! {
             <span class="chip-cell" data-share={share(width / POSITIONS)} data-coming={(chip.time_us() > timeline.now_us()).then_some("")}>
-                { button(chip, is_named, timeline.clock().world(), act) }
+                if !is_in_timed { { button(chip, timed(place).map_or(Word::of(is_named), Word::Timed), world, act) } }
                 if has_hint && is_named && is_free && chip.slides() {
                     <span class="chip-hint" data-side={side} aria-hidden="true">{ "Drag me" }</span>
                 }
@@ -98,8 +105,23 @@ pub(super) fn share(share: f64) -> String {
     ((10_000.0 * share).round() as u32).to_string()
 }
 
+/// What a chip says besides its sign.
+pub(super) enum Word {
+    Nothing,
+    /// The name of its deed.
+    Name,
+    /// These words. It reaches to its repair, which has no chip of its own then.
+    Timed(String),
+}
+
+impl Word {
+    fn of(is_named: bool) -> Self {
+        if is_named { Word::Name } else { Word::Nothing }
+    }
+}
+
 /// A chip that isn't selected.
-pub(super) fn button(chip: &Chip, is_named: bool, world: &World, act: &Callback<Action>) -> Html {
+pub(super) fn button(chip: &Chip, word: Word, world: &World, act: &Callback<Action>) -> Html {
     let gesture = chip.gesture;
     let onpointerdown = Callback::from(move |event: PointerEvent| {
         event.stop_propagation();
@@ -115,12 +137,18 @@ pub(super) fn button(chip: &Chip, is_named: bool, world: &World, act: &Callback<
             select(gesture, None)
         })
     });
-    let label = format!("{} at {}", capital(&chip.noun(world)), format_time(chip.time_us()));
+    let is_timed = matches!(word, Word::Timed(_));
+    let (noun, word) = match word {
+        Word::Nothing => (capital(&chip.noun(world)), None),
+        Word::Name => (capital(&chip.noun(world)), Some(capital(chip.deed.name))),
+        Word::Timed(words) => (words.clone(), Some(words)),
+    };
+    let label = format!("{noun} at {}", format_time(chip.time_us()));
     html! {
-        <button class="chip" id={chip.id()} type="button" data-repair={chip.is_repair().then_some("")} data-slides={chip.slides().then_some("")}
+        <button class="chip" id={chip.id()} type="button" data-repair={chip.is_repair().then_some("")} data-slides={chip.slides().then_some("")} data-timed={is_timed.then_some("")}
             aria-label={label.clone()} title={label} {onpointerdown} {onclick} {onkeydown}>
             <svg class="icon" aria-hidden="true"><use href={format!("#i-{}", chip.deed.icon)}/></svg>
-            if is_named { <span class="chip-word">{ capital(chip.deed.name) }</span> }
+            if let Some(word) = word { <span class="chip-word">{ word }</span> }
         </button>
     }
 }

@@ -102,7 +102,7 @@ fn bar(state: &Controller, slide: &Slide, act: &Callback<Action>) -> Html {
     let others = chips::shown(&all, slide.time_us()).iter();
     let others = others.filter(|other| Some(other.gesture) != own).map(|other| {
         html! {
-            <span class="slide-other" data-share={share(slide.share(other.time_us()))}>{ chips::button(other, false, world, act) }</span>
+            <span class="slide-other" data-share={share(slide.share(other.time_us()))}>{ chips::button(other, chips::Word::Nothing, world, act) }</span>
         }
     });
 

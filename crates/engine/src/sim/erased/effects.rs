@@ -1,6 +1,8 @@
 //! What a handler asks for, and the answers to its questions.
 
 use super::Payload;
+use crate::sim::account::Reply;
+use crate::sim::customers::Use;
 use crate::sim::protocol::Data;
 use crate::sim::{CommandId, Event, Flight, MessageId, NodeId, Outcome, TimerId, limits, rng};
 use std::any::Any;
@@ -44,6 +46,13 @@ pub struct Requested {
     pub replies: bool,
 }
 
+/// What an algorithm tells the account of a client that it runs itself.
+#[derive(Clone, Copy, Debug)]
+pub(in crate::sim) enum OwnRequest {
+    Begins(CommandId, Use),
+    Ends(CommandId, Reply),
+}
+
 /// The maximum number of message allocations kept for reuse.
 const SPARE_MAX: usize = 64;
 
@@ -58,6 +67,8 @@ pub struct Effects {
     pub(in crate::sim) timers: Vec<TimerRequest>,
     /// Answers to clients.
     pub(in crate::sim) replies: Vec<(CommandId, Outcome)>,
+    /// The requests of the algorithm's own clients that began or ended, in order.
+    pub(in crate::sim) own_requests: Vec<OwnRequest>,
     /// Explanations for the event log.
     pub(in crate::sim) said: Vec<String>,
     /// The rules that were applied, in order.
@@ -96,6 +107,7 @@ impl Effects {
         self.sends.clear();
         self.timers.clear();
         self.replies.clear();
+        self.own_requests.clear();
         self.said.clear();
         self.rules.clear();
         self.asked.clear();

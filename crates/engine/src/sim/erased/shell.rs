@@ -1,6 +1,7 @@
 //! The typed shell that makes an [`Algorithm`] of a protocol.
 
 use super::{Algorithm, Effects, Env, FactInfo, Input, InvariantInfo, Part, PartsOf, Payload};
+use crate::sim::customers::picture;
 use crate::sim::free_play::{Aftermath, Answer, Sequel, Work};
 use crate::sim::observe::{Broken, Cluster, Cuts, Holders, Observation, Observe, Transition};
 use crate::sim::protocol::{Commands, Context, Messages, Node, Timers};
@@ -104,10 +105,14 @@ impl<P: Observe> Algorithm for Erased<P> {
     }
 
     fn staging(&self, nodes: u16, params: &Params) -> Staging {
-        P::staging(nodes, params)
+        let of_places = P::STORE.and_then(|_| picture::staging(self, nodes, params));
+        of_places.unwrap_or_else(|| P::staging(nodes, params))
     }
 
     fn scene(&self, world: &World, trace: &Trace, now_us: u64) -> Scene {
+        if let Some(of_places) = P::STORE.and_then(|_| picture::scene(world)) {
+            return of_places;
+        }
         let scene = |ghost| P::scene(&Cluster::new(world), ghost, trace, now_us);
         named_scene(world.ghost::<P>().map_or_else(Scene::default, scene), world)
     }
@@ -191,6 +196,12 @@ impl<P: Observe> Algorithm for Erased<P> {
                         &command,
                         &mut cx,
                     );
+                }
+            }
+            Input::Customer(id, writes) => {
+                if let Some(volatile) = &mut parts.volatile {
+                    let mut node = Node { stable: &mut parts.stable, volatile };
+                    P::on_customer(&mut node, id, writes, &mut cx);
                 }
             }
         }
@@ -284,8 +295,11 @@ impl<P: Observe> Algorithm for Erased<P> {
         let mut found = Vec::new();
         let Some(ghost) = world.ghost::<P>() else { return found };
         let seen = Observation::new(world, step, ghost);
+        let few = P::STORE.filter(|_| world.has_customers()).map(|store| store.facts);
         for (index, (fact, holders)) in P::FACTS.iter().zip(holders).enumerate() {
-            if let Some(bindings) = observe::ask(fact, &seen, Some(holders)) {
+            if few.is_none_or(|names| names.contains(&fact.name))
+                && let Some(bindings) = observe::ask(fact, &seen, Some(holders))
+            {
                 found.push((index, bindings));
             }
         }
@@ -369,9 +383,14 @@ impl<P: Observe> Algorithm for Erased<P> {
 
     fn next_work(&self, world: &World) -> Work {
         match (P::FREE_PLAY, world.ghost::<P>()) {
+            _ if world.has_customers() => Work::Ongoing,
             (Some(free_play), Some(ghost)) => (free_play.next_work)(&Cluster::new(world), ghost),
             _ => Work::Ongoing,
         }
+    }
+
+    fn store(&self) -> Option<&'static crate::sim::customers::Store> {
+        P::STORE
     }
 
     fn tuning(&self) -> crate::sim::Tuning {

@@ -81,6 +81,8 @@ impl Follower {
         if event.by_hand
             && let Some(fault) = Fault::of(choice)
             && clock.world().algorithm().has_free_play()
+            // The answers speak of the reader's requests. What customers got is in the account.
+            && !clock.world().has_customers()
         {
             self.follow(fault, clock, event);
         }

@@ -1,6 +1,7 @@
 //! Promises of progress, as an algorithm declares them, and the timer that judges each.
 
 use super::{Setting, Standing, fault};
+use crate::sim::account::Account;
 use crate::sim::{Choice, Flight, NodeId, Status, World};
 
 /// A message counts as a fault if it takes longer than the allowed time divided by this.
@@ -292,8 +293,11 @@ impl Wait {
     /// Takes in the world after a step.
     pub(super) fn after(&mut self, of: &Liveness, world: &World) {
         self.open_us = match of.is_done {
-            Some(is_done) => (!is_done(&world.without(&self.cut_off)))
-                .then(|| self.open_us.unwrap_or(world.now_us())),
+            Some(is_done) => (!is_done(&world.without(&self.cut_off))).then(|| {
+                // Customers never let a job be done, so each of their writes counts as its end.
+                let written_us = world.account_of_customers().map_or(0, Account::written_us);
+                self.open_us.unwrap_or(world.now_us()).max(written_us)
+            }),
             None => {
                 let from_us = self.calm_us.saturating_add(of.within_us(world));
                 let recent = world.operations().iter().rev();

@@ -66,6 +66,11 @@ impl Pulse {
         if is_over {
             return nobody_serves(world);
         }
+        if let Some(account) = world.account_of_customers() {
+            let stall = requests::of_customers(account, world)?;
+            let reason = || all.iter().find_map(|of| (of.behind)(world)).map(str::to_owned);
+            return nobody_serves(world).or_else(reason).or(Some(stall));
+        }
 
         nobody_serves(world).or_else(|| vital_node_stopped(world)).or_else(|| {
             let stall = self.stall(clock);

@@ -1,7 +1,9 @@
-//! Whether the reader's requests succeed. The requests of one kind at one node count as one client's.
+//! Whether the requests of the reader and of customers succeed. The reader's requests of one kind at one
+//! node count as one client's.
 
 use super::patience::{Patience, seconds};
 use super::{Liveness, fault};
+use crate::sim::account::{Account, Failing};
 use crate::sim::sorted::SortedMap;
 use crate::sim::{Clock, NodeId, Operation, Outcome, Status, World};
 
@@ -37,6 +39,20 @@ pub(super) fn served_us(world: &World, counts_instant: bool) -> u64 {
     all.filter_map(|request| success_us(world, request)).max().unwrap_or(0)
 }
 
+/// What was seen, if a customer's requests keep failing.
+pub(super) fn of_customers(account: &Account, world: &World) -> Option<String> {
+    let outages = account.services().iter().filter_map(|service| service.outage());
+    let lasting = Vec::from_iter(outages.filter(|(outage, _)| outage.failed > 1));
+    let (outage, failing) = lasting.iter().min_by_key(|(outage, _)| outage.since_us)?;
+    let request = match failing {
+        Failing::Reads => "read",
+        Failing::Writes => "write",
+        Failing::All => "request",
+    };
+    let time = seconds(world.now_us() - outage.since_us);
+    Some(format!("a customer has had no {request} succeed for {time}"))
+}
+
 /// What was seen, if a request is late and no later one has succeeded, or if one client's requests
 /// keep failing. `succeeded_us` is when the algorithm last served a client of its own.
 pub(super) fn stall(
@@ -48,6 +64,17 @@ pub(super) fn stall(
     let world = clock.world();
     let now_us = world.now_us();
     let brief_us = patience.brief_us(clock);
+
+    // A store doesn't come back to a request that a fault has swallowed. Once all is repaired, nobody
+    // waits for that one any more, unless its client is a node that asks again.
+    let is_faulty = fault::is_any(world);
+    let is_repaired = !is_faulty && now_us > patience.changed_us + brief_us;
+    let is_abandoned = |request: &Operation| {
+        is_repaired
+            && request.invoked_us <= patience.changed_us
+            && world.algorithm().store().is_some()
+            && !world.names().is_client(request.node)
+    };
 
     let mut anybody = succeeded_us.map_or(Served::default(), |done_us| Served {
         asked_us: done_us.checked_sub(brief_us),
@@ -70,14 +97,16 @@ pub(super) fn stall(
                 anybody = anybody.and(served);
             }
         // A request that makes no sense, or is made at the wrong node, is refused at once.
-        } else if !is_instant(request) && world.status(request.node) != Status::Down {
+        } else if !is_instant(request)
+            && world.status(request.node) != Status::Down
+            && !is_abandoned(request)
+        {
             unserved.push(request);
         }
     }
 
     // A request gets the whole time that the promise allows, unless something has gone wrong.
     let within_us = of.map_or(brief_us, |of| of.within_us(world));
-    let is_faulty = fault::is_any(world);
     let patience_us = |request: &Operation| {
         // Such a client waits its turn and asks again, and the job shows whether that gets anywhere.
         let is_retried = of.is_some_and(|of| of.holds_up_work)

@@ -28,6 +28,7 @@ impl Timeline {
             spacing: self.spacing,
             skipped: self.skipped,
             rewrites: 0,
+            final_account: None,
         }
     }
 

@@ -39,6 +39,7 @@ impl Timeline {
     /// Goes to the latest snapshot that a run with this journal has too, and drops the later ones.
     fn rewind_for(&mut self, there: &[Entry]) {
         self.rewrites = self.rewrites.wrapping_add(1);
+        self.final_account = None;
         let here = &self.branch().journal;
         let common = here.iter().zip(there).take_while(|(own, other)| own == other).count();
         // A snapshot in which a differing entry was overdue but not done would be of the wrong

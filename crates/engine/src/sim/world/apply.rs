@@ -1,6 +1,7 @@
 //! What each choice does to a world.
 
 use super::{Driver, Flight, LinkState, LocalClock, Slot, Status, Step, TimerSlot, Way, World};
+use crate::sim::customers::{Leg, Visit};
 use crate::sim::erased::{Algorithm, Effects, Env, Input, Payload, Requested};
 use crate::sim::{Choice, Error, MessageId, NodeId, Operation, TimerId, limits};
 use std::borrow::Cow;
@@ -32,7 +33,10 @@ impl World {
         driver: &mut dyn Driver,
         effects: &mut Effects,
     ) -> Result<(), Error> {
-        debug_assert!(matches!(self.enabled(choice), Ok(()) | Err(Error::Limit { .. })));
+        debug_assert!(matches!(
+            (choice, self.enabled(choice)),
+            (Choice::Customer(_), _) | (_, Ok(()) | Err(Error::Limit { .. }))
+        ));
         effects.clear();
         match choice {
             Choice::Deliver(id) => {
@@ -67,6 +71,10 @@ impl World {
                 Rc::make_mut(&mut self.operations).push(operation);
                 self.run(*node, Input::Command(*id, call), driver, effects)?;
             }
+            Choice::Customer(visit @ Visit { leg: Leg::Reaches(node), writes, .. }) => {
+                self.run(*node, Input::Customer(visit.id(), *writes), driver, effects)?;
+            }
+            Choice::Customer(_) => {}
             Choice::Crash(node) => {
                 let algorithm = self.algorithm;
                 crash(algorithm, self.expect_slot(*node)?);
@@ -216,6 +224,9 @@ impl World {
             replies: !effects.replies.is_empty(),
         };
 
+        if !effects.timers.is_empty() && self.params.customers().is_some() {
+            slot.forget_spent_timers();
+        }
         // Iterating is cheaper than draining for lists this short. The next step clears them.
         for request in &effects.timers {
             match request.between_us {

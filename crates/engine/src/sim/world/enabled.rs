@@ -32,6 +32,7 @@ impl World {
                 }
                 self.algorithm.parse(call).map_err(Error::Command)
             }
+            Choice::Customer(_) => Err(Error::Range("Customers ask by themselves.".to_owned())),
             Choice::Crash(node) => match self.known(*node)? {
                 Status::Down => Err(Error::Status(*node, "is down already")),
                 Status::Up | Status::Paused => Ok(()),

@@ -42,6 +42,9 @@ pub struct TimerSlot {
     pub cause: u64,
 }
 
+/// A node with no more timers than this forgets none.
+const TIMERS_KEPT: usize = 32;
+
 /// Not in the driver's heap.
 pub(in crate::sim) const NEVER: (u64, u64) = (u64::MAX, u64::MAX);
 
@@ -72,6 +75,14 @@ pub struct Slot {
 }
 
 impl Slot {
+    /// Frees the places of timers that are over, once there are many. A store may have a timer for each
+    /// request, and customers never stop. One of random length stays, since its generation keys its draws.
+    pub(super) fn forget_spent_timers(&mut self) {
+        if self.timers.len() > TIMERS_KEPT {
+            self.timers.retain(|timer| timer.armed || timer.between_us.0 != timer.between_us.1);
+        }
+    }
+
     /// Becomes a copy of another node of the same algorithm, in the memory that it has.
     pub(in crate::sim) fn copy_from(&mut self, other: &Slot) {
         let Slot { parts, status, clock, started, timers, sent, asked, hash } = other;

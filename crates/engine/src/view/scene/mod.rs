@@ -117,6 +117,19 @@ pub enum Plan {
     Row,
     /// On a circle, each at this place from 0 to 1, clockwise from the top. The places rise.
     Circle(Vec<f64>),
+    /// In boxes. The engine gives a store this plan while it has regions or customers.
+    Places(Places),
+}
+
+/// The boxes of a [`Plan::Places`].
+#[derive(Clone, PartialEq, Debug)]
+pub struct Places {
+    /// The nodes in each box. Those after the last of them are not drawn.
+    pub groups: Vec<Vec<NodeId>>,
+    /// Whether the boxes are regions, and need room for their names.
+    pub are_regions: bool,
+    /// Whether they need room for a customer.
+    pub has_customers: bool,
 }
 
 /// Where a node's drawings are.

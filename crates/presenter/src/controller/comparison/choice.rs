@@ -1,11 +1,13 @@
 //! What the reader has chosen to compare, and what the page offers first.
 
+use super::review::Asking;
 use super::thousand::Asked;
 use crate::run::Run;
 use crate::units::param_in_words;
 use engine::sim::tuning::{Changed, ParamRange, Settings};
 use engine::sim::{Choice, Intervention, ParamKind, ParamSpec, Timeline, World};
 use scenario::compare::Difference;
+use std::cmp::Reverse;
 use std::rc::Rc;
 
 /// What the reader has chosen to compare, and what came of it.
@@ -17,6 +19,8 @@ pub struct Compare {
     pub figure: usize,
     /// What was measured last.
     pub asked: Option<Rc<Asked>>,
+    /// What was reviewed last.
+    pub review: Option<Rc<Asking>>,
 }
 
 /// The difference that the page offers first: a rule switched, or whatever there is to switch, or
@@ -24,6 +28,11 @@ pub struct Compare {
 pub fn first_difference(run: &Run) -> Difference {
     let timeline = run.timeline();
     let specs = timeline.setup().algorithm.params();
+    if run.scenario.params.customers().is_some()
+        && let Some(difference) = first_number(&timeline)
+    {
+        return difference;
+    }
     // A rule that is off is most likely what the run is about.
     let rules = (0u16..).zip(specs).filter(|(_, spec)| spec.protects().is_some());
     let rule = rules.min_by_key(|(index, _)| last_value(&timeline, *index));
@@ -33,6 +42,35 @@ pub fn first_difference(run: &Run) -> Difference {
         Some((index, _)) => Difference::Param { index, value: 1 - last_value(&timeline, index) },
         None => Difference::Seed(run.scenario.seed.wrapping_add(1)),
     }
+}
+
+/// A design review is about a number: the algorithm's range, or else the last of its main settings that
+/// is no duration.
+fn first_number(timeline: &Timeline) -> Option<Difference> {
+    let algorithm = timeline.setup().algorithm;
+    let specs = algorithm.params();
+    if let Some(range) = algorithm.tuning().range {
+        let ends = (last_value(timeline, range.least), last_value(timeline, range.most));
+        return Some(moved_range(
+            specs,
+            range,
+            ends,
+            proposed(&specs[usize::from(range.least)], ends.0),
+        ));
+    }
+
+    let replaced = algorithm.store()?.replaced;
+    let main = algorithm.tuning().main.iter().filter(|name| !replaced.contains(name));
+    let main = main.filter_map(|name| (0u16..).zip(specs).find(|(_, spec)| spec.name == *name));
+    let (index, spec) =
+        main.min_by_key(|(index, spec)| (spec.name.ends_with("_ms"), Reverse(*index)))?;
+    let now = last_value(timeline, index);
+    let candidates = [now - 1, now + 1, proposed(spec, now)].into_iter();
+    let candidates = candidates.skip(if spec.name.ends_with("_ms") { 2 } else { 0 });
+    let mut differences = candidates
+        .filter(|value| spec.admits(*value))
+        .map(|value| Difference::Param { index, value });
+    differences.find(|difference| check_difference(timeline, *difference).is_ok())
 }
 
 /// The value that the page proposes for a number: twice the present one, or else an end of its scale.

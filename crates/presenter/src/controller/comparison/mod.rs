@@ -1,7 +1,8 @@
-//! Comparisons: a second run in lockstep with the reader's, and a thousand runs in a worker.
+//! Comparisons: a second run in lockstep with the reader's, and many runs in a worker.
 
 mod choice;
 mod other_run;
+mod review;
 mod split;
 pub mod table;
 mod thousand;
@@ -9,6 +10,7 @@ mod thousand;
 pub use choice::{
     Compare, check_difference, first_difference, last_value, moved_range, proposed, range_in_words,
 };
+pub use review::Asking;
 pub use split::SplitView;
 pub use thousand::Asked;
 
@@ -151,34 +153,53 @@ impl Comparison {
 
     /// Asks for a thousand runs like the reader's. Returns the worker's order, unless it is refused.
     pub fn count(&mut self, run: &OpenRun, measure: Measure, label: String) -> Option<String> {
-        let journal = run.timeline.borrow().branch().journal.clone();
-        let began = Scenario { journal, moment: Bookmark::default(), ..(*run.scenario).clone() };
-        let (asked, order) = Asked::new(began, measure, label);
+        self.stop_counting();
+        let (asked, order) = Asked::new(as_played(run), measure, label);
         Rc::make_mut(&mut self.chosen).asked = Some(Rc::new(asked));
         order
     }
 
-    /// Whether a worker plays the thousand runs.
+    /// Asks for a review of the reader's run. Returns the worker's order.
+    pub fn review(&mut self, run: &OpenRun, difference: Difference) -> Result<String, String> {
+        let (asking, order) = Asking::new(as_played(run), difference)?;
+        self.stop_counting();
+        Rc::make_mut(&mut self.chosen).review = Some(Rc::new(asking));
+        Ok(order)
+    }
+
+    /// Whether a worker plays the thousand runs, or a review.
     pub fn is_counting(&self) -> bool {
         self.chosen.asked.as_ref().is_some_and(|asked| asked.is_running)
+            || self.chosen.review.as_ref().is_some_and(|asking| asking.is_running())
     }
 
     /// Takes in an update from that worker. Updates can still arrive after it is stopped.
     pub fn hear(&mut self, news: TaskUpdate) {
         if let Some(asked) = self.counting() {
-            asked.hear(news);
+            return asked.hear(news);
+        }
+        let review = Rc::make_mut(&mut self.chosen).review.as_mut();
+        if let Some(asking) = review.filter(|asking| asking.is_running()) {
+            Rc::make_mut(asking).hear(news);
         }
     }
 
-    /// Keeps what was counted so far, and expects no more.
+    /// Keeps what the thousand runs have measured so far, drops an unfinished review, and expects no more.
     pub fn stop_counting(&mut self) {
         self.counting().into_iter().for_each(|asked| asked.is_running = false);
+        Rc::make_mut(&mut self.chosen).review.take_if(|asking| asking.is_running());
     }
 
     fn counting(&mut self) -> Option<&mut Asked> {
         let asked = Rc::make_mut(&mut self.chosen).asked.as_mut()?;
         asked.is_running.then(|| Rc::make_mut(asked))
     }
+}
+
+/// The reader's run with all of its moves, at its beginning.
+fn as_played(run: &OpenRun) -> Scenario {
+    let journal = run.timeline.borrow().branch().journal.clone();
+    Scenario { journal, moment: Bookmark::default(), ..(*run.scenario).clone() }
 }
 
 /// Keeps a selection only if its id is valid in both runs. Step numbers are not.

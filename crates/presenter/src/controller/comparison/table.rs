@@ -1,8 +1,10 @@
 //! The numbers of two compared runs, up to the present moment.
 
+use crate::customers::words::wrong_answers;
 use crate::time::format_time;
 use crate::words;
 use engine::sim::Timeline;
+use engine::sim::account::Account;
 use lessons::views::{Promise, is_allowed};
 use scenario::measure::figures;
 
@@ -30,10 +32,11 @@ impl Row {
 /// Names, each with its value in one run. `None` is something that has not happened.
 type Readings = Vec<(String, Option<String>)>;
 
-/// Broken invariants, the algorithm's own figures, facts, and costs. The rows that differ come first.
+/// Broken invariants, what requests got, the algorithm's own figures, facts, and costs. The rows that differ come first.
 pub fn rows(main: Option<&Promise>, here: &Timeline, there: &Timeline) -> Vec<Row> {
     let runs = [here, there];
     let mut rows = paired(&runs.map(|run| violations(main, run)), "holds");
+    rows.extend(paired(&runs.map(requests), "none"));
     rows.extend(paired(&runs.map(own_figures), ABSENT).into_iter().filter(Row::differs));
     rows.extend(paired(&runs.map(facts), "not so far"));
     rows.extend(paired(&runs.map(costs), ABSENT));
@@ -81,6 +84,23 @@ fn violations(main: Option<&Promise>, run: &Timeline) -> Readings {
         readings.push((words::title(invariant.name), when));
     }
     readings
+}
+
+/// What went wrong with the requests to a store.
+fn requests(run: &Timeline) -> Readings {
+    let world = run.clock().world();
+    let Some(totals) = world.algorithm().store().and(world.account()).map(Account::totals) else {
+        return Vec::new();
+    };
+    let unserved = totals.asked - totals.answered().min(totals.asked);
+    let wrong = wrong_answers(totals).join(", ");
+    vec![
+        ("Wrong answers".to_owned(), (!wrong.is_empty()).then_some(wrong)),
+        (
+            "Refused or unanswered".to_owned(),
+            (unserved > 0).then(|| format!("{unserved} of {}", totals.asked)),
+        ),
+    ]
 }
 
 /// The numbers in the algorithm's first table, apart from those of single nodes.

@@ -46,7 +46,7 @@ impl Asked {
                 (self.is_running, self.sampled) = (!sampled.is_over, sampled)
             }
             TaskUpdate::Refused(why) => (self.is_running, self.refused) = (false, Some(why)),
-            TaskUpdate::Search(_) | TaskUpdate::Shrink(_) => {}
+            TaskUpdate::Search(_) | TaskUpdate::Shrink(_) | TaskUpdate::Review(_) => {}
         }
     }
 

@@ -3,11 +3,13 @@
 use crate::controller::Controller;
 use crate::controller::move_list::is_one_gesture;
 use crate::controller::setup::scope_of;
+use crate::customers::regions::{repair_of, struck};
 use crate::narrator::intervention_words::as_noun;
 use engine::sim::timeline::Entry;
 use engine::sim::{Intervention, World};
 use lessons::goal;
 use scenario::compare::gesture::Gesture;
+use scenario::customers::duration;
 use scenario::deed::{Deed, Effect, Target};
 use std::ops::Range;
 
@@ -48,6 +50,16 @@ impl Chip {
     /// A move on one message has no other moment.
     pub fn slides(&self) -> bool {
         !is_on_message(&self.what)
+    }
+
+    /// If it strikes a whole region and this next chip repairs it: "East cut off for 20 s".
+    pub fn timed_words(&self, next: &Chip, journal: &[Entry], world: &World) -> Option<String> {
+        let moves =
+            |chip: &Chip| journal[chip.gesture.range(journal)].iter().map(|entry| &entry.what);
+        let (region, deed) = struck(moves(self), world)?;
+        let is_repaired = moves(self).filter_map(repair_of).eq(moves(next).cloned());
+        is_repaired
+            .then(|| format!("{region} {deed} for {}", duration(next.time_us() - self.time_us())))
     }
 
     /// What it is, without an article: "crash of the coordinator".

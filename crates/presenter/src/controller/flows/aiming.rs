@@ -7,7 +7,7 @@ use crate::controller::player::Hold;
 use crate::controller::{Controller, Done};
 use crate::stage::{picture, verbs};
 use engine::sim::scene::Board;
-use engine::sim::{Choice, Error, Intervention, MessageId, Timeline};
+use engine::sim::{Choice, Error, Intervention, MessageId, NodeId, Timeline};
 
 /// The most events of a frame that are searched for a message.
 const EVENTS_MAX: u32 = 4_000;
@@ -63,7 +63,19 @@ impl Controller {
     }
 
     /// Makes a partition. In free play, Partition stays in hand while that plays out, for another node.
-    pub(crate) fn partition(&mut self, partition: Intervention) -> Done {
+    pub(crate) fn partition(&mut self, mut partition: Intervention) -> Done {
+        // A line on the picture says nothing of the clients that customers have replaced.
+        let scenario = &self.session.run.scenario;
+        if let Intervention::Do(Choice::Partition(groups)) = &mut partition
+            && scenario.params.customers().is_some()
+        {
+            for client in groups.len() as u16..scenario.nodes {
+                let regions = scenario.params.regions();
+                let mate = regions
+                    .and_then(|all| all.members(all.region_of(NodeId(client)), client).next());
+                groups.push(groups.get(mate.map_or(0, NodeId::index)).copied().unwrap_or(0));
+            }
+        }
         let tool = std::mem::take(&mut self.session.view_state.tool);
         self.intervene(vec![partition])?;
         if matches!(tool, PointerTool::Cut | PointerTool::Join(_)) && self.is_free_play() {

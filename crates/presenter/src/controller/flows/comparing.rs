@@ -29,7 +29,10 @@ impl Controller {
             Comparing::Figure(figure) => {
                 Rc::make_mut(&mut self.session.comparison.chosen).figure = figure
             }
-            Comparing::Begin(_) | Comparing::BeginFix(_) | Comparing::Measure(..)
+            Comparing::Begin(_)
+            | Comparing::BeginFix(_)
+            | Comparing::Measure(..)
+            | Comparing::Review(_)
                 if self.session.run.replay.is_some() => {}
             Comparing::Begin(difference) => {
                 check_difference(&self.session.run.timeline.borrow(), difference)?;
@@ -64,6 +67,14 @@ impl Controller {
                 self.effects.push(order.map_or(Effect::Stop(Worker::Count), |order| {
                     Effect::Start(Worker::Count, order)
                 }));
+            }
+            Comparing::Review(difference) => {
+                check_difference(&self.session.run.timeline.borrow(), difference)?;
+                let order = self.session.comparison.review(&self.session.run, difference)?;
+                self.effects.push(Effect::Start(Worker::Count, order));
+                // The result takes the whole panel, and the worker can use the time.
+                self.session.panels.is_tool_tall = true;
+                self.interrupt();
             }
             Comparing::Stop => {
                 self.session.comparison.stop_counting();

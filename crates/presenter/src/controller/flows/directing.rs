@@ -1,7 +1,7 @@
 //! Every action plays out to its consequence. This is where experiments, puzzles, and walkthroughs
 //! become the director's orders, and `halting` decides what follows.
 
-use crate::action::{SPEED_AUTO, StageMode, Tab};
+use crate::action::{SPEED_AUTO, SPEED_REAL_TIME, StageMode, Tab};
 use crate::controller::experiment::Attempt;
 use crate::controller::player::Trigger;
 use crate::controller::walkthrough::Walkthrough;
@@ -126,6 +126,8 @@ impl Controller {
             if external.plays || !puzzle.rules.settings.is_empty());
 
         let (rest, own_limit_us) = match self.session.player.trigger() {
+            // Customers never stop asking.
+            _ if self.session.has_customers() => (Rest::WhenQuiet, TIME_US_MAX),
             Trigger::Move(rest, limit_us) => (rest, limit_us),
             Trigger::Onward => (Rest::WhenQuiet, TIME_US_MAX),
             _ if is_solution || plays_to_deadline || story_us.is_some() => {
@@ -153,6 +155,13 @@ impl Controller {
         let is_solution = self.session.is_showing_solution();
         match self.session.player.trigger() {
             Trigger::Next => Gait::Skip,
+            // What customers get is a matter of seconds, and no single message is its point.
+            _ if self.session.has_customers()
+                && self.session.view_state.speed == SPEED_AUTO
+                && self.session.leader().is_none() =>
+            {
+                Gait::Travel(SPEED_REAL_TIME)
+            }
             Trigger::Move(..) if self.env.reduces_motion => Gait::Jump,
             Trigger::Play
                 if self.env.reduces_motion
@@ -274,6 +283,11 @@ impl Controller {
 }
 
 impl Session {
+    /// Whether customers keep asking in its run.
+    pub fn has_customers(&self) -> bool {
+        self.run.scenario.params.customers().is_some()
+    }
+
     fn open_attempt(&self) -> Option<&Attempt> {
         self.attempt().filter(|attempt| !attempt.is_reached() && !self.shows_copy())
     }
@@ -318,7 +332,15 @@ impl Session {
     }
 
     /// The messages that are not routine. While the run waits, or plays at a fixed speed, none is.
+    /// Among customers all are, unless the reader has slowed time down.
     pub fn featured(&self) -> Option<Rc<BTreeSet<MessageId>>> {
+        thread_local! {
+            /// Pictures compare these by their address.
+            static NONE: Rc<BTreeSet<MessageId>> = Rc::default();
+        }
+        if self.has_customers() && self.view_state.speed >= SPEED_REAL_TIME {
+            return Some(NONE.with(Rc::clone));
+        }
         self.director
             .featured()
             .filter(|_| self.player.is_playing() && self.view_state.speed == SPEED_AUTO)

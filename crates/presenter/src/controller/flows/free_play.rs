@@ -6,6 +6,7 @@ use crate::controller::player::Trigger;
 use crate::controller::setup::param_of;
 use crate::controller::source::OpenedBy;
 use crate::controller::{Controller, Done, Effect, Halt, Place, Session, error_text};
+use crate::customers::regions::is_due_repair;
 use crate::director::Rest;
 use crate::narrator::is_fault;
 use engine::sim::free_play::Work;
@@ -66,18 +67,25 @@ impl Controller {
     /// What the scenario has yet to do and still will after these moves: its requests and settings. A
     /// reader who makes a request takes over from its clients.
     pub(crate) fn surviving_script(&self, moves: &[Intervention]) -> Vec<Entry> {
-        if !self.is_free_play() || moves.iter().any(is_request) {
+        if !self.is_free_play() {
             return Vec::new();
         }
 
+        let timeline = self.session.run.timeline.borrow();
+        let world = timeline.clock().world();
         let survives = |entry: &&Entry| {
+            // A region's fault that was to last for a given time still ends then.
+            if world.params().regions().is_some() && is_due_repair(entry, moves, world) {
+                return true;
+            }
             // The script must not undo what the reader sets.
             let is_setting = param_of(&entry.what)
                 .is_some_and(|index| moves.iter().all(|what| param_of(what) != Some(index)));
             (is_setting || is_request(&entry.what))
+                && !moves.iter().any(is_request)
                 && self.session.run.scenario.journal.contains(entry)
         };
-        self.session.run.timeline.borrow().script().iter().filter(survives).cloned().collect()
+        timeline.script().iter().filter(survives).cloned().collect()
     }
 
     /// Lets the world go on after these moves. Returns how the run plays, if they get an answer.

@@ -7,6 +7,7 @@ pub(crate) mod cards;
 mod clicker;
 mod comparing;
 mod correcting;
+mod customers;
 mod deciding;
 mod directing;
 mod experiments;

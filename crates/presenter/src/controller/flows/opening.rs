@@ -25,7 +25,12 @@ pub(crate) enum OldRun {
 
 impl Controller {
     pub(crate) fn named(&self, name: &str) -> Result<OpenRun, String> {
-        OpenRun::named(&self.lesson, self.topic, name, &|scenario| scenario)
+        OpenRun::named(&self.lesson, self.topic, name, &|scenario| scenario)?.for_page(&self.views)
+    }
+
+    /// An algorithm with everything at its default.
+    pub(super) fn plain(&self, algorithm: u8) -> Result<OpenRun, String> {
+        OpenRun::of_algorithm(self.topic, algorithm)?.for_page(&self.views)
     }
 
     pub(super) fn named_at(&self, name: &str, at: Position) -> Result<OpenRun, String> {
@@ -46,7 +51,10 @@ impl Controller {
         next.made_at.clone_from(&self.session.made_at);
         next.frame.clone_from(&self.session.frame);
         next.teach.clone_from(&self.session.teach);
-        if self.session.has_algorithm_of(&next.run) {
+        let has_places = |run: &OpenRun| run.scenario.params.has_places();
+        if self.session.has_algorithm_of(&next.run)
+            && has_places(&next.run) == has_places(&self.session.run)
+        {
             next.run.first.clone_from(&self.session.run.first);
             next.once_open.compares = self.session.comparison.difference();
         } else {

@@ -3,7 +3,6 @@
 
 use super::opening::OldRun;
 use crate::controller::kept::KeptRun;
-use crate::controller::open_run::OpenRun;
 use crate::controller::source::OpenedBy;
 use crate::controller::{Controller, Done, Effect, Overlay, Place, Session, TextPart};
 use scenario::link::{self, Source};
@@ -32,7 +31,7 @@ impl Controller {
         let run = match place {
             Place::Card(id) => return self.card_session(id),
             Place::Link(text) => return self.received_session(text, Source::Link),
-            Place::Algorithm(index) => OpenRun::of_algorithm(self.topic, *index)?,
+            Place::Algorithm(index) => self.plain(*index)?,
             Place::Figure(figure) => return self.still_session(place.clone(), &figure.frame()),
             Place::Scenario(name) if *place == self.first_place() => self.named(name)?,
             Place::Scenario(name) => self.named(name)?.opened_by(OpenedBy::Section),

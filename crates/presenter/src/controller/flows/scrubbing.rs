@@ -9,10 +9,20 @@ impl Controller {
         if let Some(puzzle) = self.puzzle() {
             return Scale::even(puzzle.rules.begins_us, puzzle.rules.until_us);
         }
+        if self.session.has_customers() {
+            return Scale::even(0, self.strip_span_us());
+        }
         match self.session.run.scale.played_us().filter(|_| self.session.local_viewer.is_some()) {
             Some(played_us) => Scale::default().grown(played_us, [], None),
             None => self.session.run.scale.clone(),
         }
+    }
+
+    /// With customers, the time that the scrubber and the strip span, in virtual microseconds.
+    pub fn strip_span_us(&self) -> u64 {
+        let timeline = self.session.run.timeline.borrow();
+        let last_us = timeline.branch().journal.last().map_or(0, |entry| entry.at.time_us);
+        crate::customers::marks::span_us(timeline.end().1.max(last_us))
     }
 
     /// Whether a thumb that is dragged past the end goes on to the next key moment. It does in an

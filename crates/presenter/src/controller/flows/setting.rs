@@ -8,7 +8,7 @@ use crate::controller::setup_words::LateSwitch;
 use crate::controller::source::OpenedBy;
 use crate::controller::{Controller, Done, Effect, Session, setup_words};
 use engine::sim::tuning::{Changed, SIZE, Settings};
-use engine::sim::{Choice, Intervention, Params};
+use engine::sim::{Choice, Intervention, Params, Regions, placed};
 use scenario::Scenario;
 use scenario::compare::Difference;
 
@@ -42,6 +42,11 @@ impl Controller {
             let mut specs = (0..).zip(entry.algorithm.params());
             specs.find(|(_, spec)| spec.name == name).map(|(index, _)| Changed::Param(index))
         };
+        if let Some(store) = entry.algorithm.store()
+            && self.session.run.scenario.params.customers().is_some()
+        {
+            names.retain(|name| !store.replaced.contains(name));
+        }
         names.into_iter().filter_map(find).collect()
     }
 
@@ -125,7 +130,7 @@ impl Controller {
     pub(crate) fn restore_preset(&mut self) -> Done {
         let run = match self.base_run() {
             Some(run) => run?,
-            None => OpenRun::of_algorithm(self.topic, self.session.run.scenario.algorithm)?,
+            None => self.plain(self.session.run.scenario.algorithm)?,
         };
         self.restart_with(run)
     }
@@ -139,7 +144,7 @@ impl Controller {
     }
 
     /// Opens a run that has the reader's moves. Time stays stopped if they had stopped it.
-    fn replay_with(&mut self, run: OpenRun) -> Done {
+    pub(super) fn replay_with(&mut self, run: OpenRun) -> Done {
         let was_paused = self.session.player.is_paused();
         self.restart_with(run)?;
         if was_paused {
@@ -149,7 +154,7 @@ impl Controller {
     }
 
     /// Opens a run at rest in the present view, and keeps the old one if it has been played.
-    fn restart_with(&mut self, run: OpenRun) -> Done {
+    pub(super) fn restart_with(&mut self, run: OpenRun) -> Done {
         let is_same_cluster = run.scenario.nodes == self.session.run.scenario.nodes;
         let mut next = self.variant(run);
         next.view_state.stage_mode = self.session.view_state.stage_mode;
@@ -249,6 +254,14 @@ impl Setting {
     }
 }
 
+/// Deals a new number of nodes out to the setup's regions.
+fn spread_over_regions(setup: &mut Scenario) {
+    let (Ok(entry), Some(old)) = (setup.entry(), setup.params.regions()) else { return };
+    let nodes = placed(entry.algorithm, setup.nodes);
+    let count = nodes.min(old.all.len() as u16);
+    setup.params.set_regions((count > 1).then(|| old.resized(&Regions::even(nodes, count))));
+}
+
 /// A setup with one more setting.
 fn with(mut setup: Scenario, setting: &Setting) -> Scenario {
     match (*setting, setting.as_move()) {
@@ -256,6 +269,7 @@ fn with(mut setup: Scenario, setting: &Setting) -> Scenario {
         (Setting::Seed(seed), _) => setup.seed = seed,
         (Setting::Nodes(nodes), _) => {
             setup.nodes = nodes;
+            spread_over_regions(&mut setup);
             // The conditions of single links name nodes that may be gone.
             setup.journal.clear();
         }

@@ -308,6 +308,7 @@ impl Controller {
         // What a lesson's scenario had yet to do is not worth a branch.
         let drops_script = !is_rewound
             && (self.session.run.source.name.is_some()
+                || self.session.run.scenario.params.has_places()
                 || !self.session.run.added_by_page.is_empty())
             && self.session.story().is_none()
             && self.session.comparison.difference().is_none();

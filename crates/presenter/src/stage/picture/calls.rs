@@ -9,6 +9,7 @@ use engine::sim::{
     Intervention, NodeId, Operation, Outcome, RoleKind, Timeline, Tone, World,
 };
 use lessons::typeset::text_width;
+use scenario::customers::duration_ms;
 use scenario::export::returns_value;
 
 /// How long an answer stays, in virtual microseconds.
@@ -96,7 +97,8 @@ fn operated(key: &Key, run: &Timeline, number: usize, operation: &Operation) -> 
     let commands = world.algorithm().commands();
     let spec = commands.get(usize::from(operation.call.command))?;
     let has_history = key.run.scenario.entry().is_ok_and(|entry| entry.workload.is_some());
-    let told = match &operation.done {
+    let age_ms = world.account().and_then(|account| account.age_ms(operation.id));
+    let mut told = match &operation.done {
         None if has_stepped_down(operation, run) => {
             ("open", "no answer: it stepped down".to_owned(), "")
         }
@@ -124,6 +126,9 @@ fn operated(key: &Key, run: &Timeline, number: usize, operation: &Operation) -> 
         Some(_) if key.arranged.clients_row().is_some() => return None,
         Some(_) => ("done", "→ ok".to_owned(), ""),
     };
+    if let Some(age_ms) = age_ms.filter(|_| key.run.trimming.is_none()) {
+        told = ("refused", format!("{}, {} old", told.1, duration_ms(age_ms)), "");
+    }
     let question = question(spec, &operation.call.arguments);
     Some(Asked { node: operation.node, number, question, told })
 }

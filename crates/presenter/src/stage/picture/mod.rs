@@ -160,7 +160,7 @@ pub fn paint(key: Key, timeline: &Timeline, before: Option<&Picture>) -> Picture
     let mut picture = Picture {
         bursts: Vec::new(),
         is_manual: timeline.clock().is_manual(),
-        groups: if key.run.has_eyes() { Vec::new() } else { world.groups().to_vec() },
+        groups: if key.run.has_eyes() { Vec::new() } else { key.arranged.shown_groups(world) },
         links,
         losses,
         lost,

@@ -100,8 +100,8 @@ pub(super) fn paint_nodes(
     scene: &Scene,
 ) -> (Vec<Rc<NodePicture>>, Vec<Option<Ring>>) {
     let world = timeline.clock().world();
-    (0..world.nodes())
-        .map(NodeId)
+    key.arranged
+        .nodes()
         .map(|id| {
             let (node, ring) = paint_node(key, world, id, scene);
             let violations = timeline.violations().iter();

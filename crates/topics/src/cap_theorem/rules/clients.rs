@@ -2,6 +2,7 @@
 
 use super::{alone, quorum};
 use crate::cap_theorem::params::{Asks, CLIENTS, PATIENCE, TIMEOUT_IS_UNKNOWN, first_with_clients};
+use crate::cap_theorem::spec::store::name;
 use crate::cap_theorem::state::Timer;
 use crate::cap_theorem::{Cx, This};
 use crate::common::quorum_register::Round;
@@ -15,7 +16,7 @@ const IDLE_US: u64 = 1_000_000;
 /// Whom an answer is for.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Client {
-    /// The reader, or a scenario.
+    /// The reader, a scenario, or a customer.
     Command(CommandId),
     /// The client that asks this replica by itself.
     Regular,
@@ -34,6 +35,9 @@ pub struct Visits {
 
 /// Serves a client, which writes, or reads if `writes` is `None`.
 pub fn serve(node: &mut This<'_>, client: Client, writes: Option<i64>, cx: &mut Cx<'_>) {
+    if node.volatile.is_down {
+        return;
+    }
     if Asks::of(cx.params()) == Asks::Nobody {
         let register = alone::serve(node, writes, cx);
         return tell(node, client, register.value, cx);
@@ -63,6 +67,7 @@ fn tell(node: &mut This<'_>, client: Client, value: i64, cx: &mut Cx<'_>) {
                 *read = Some(value);
             }
             (visits.is_waiting, visits.was_answered) = (false, Some(true));
+            cx.own_answer(node.stable.visits, value, name(value));
         }
     }
 }
@@ -81,6 +86,7 @@ pub fn give_up(node: &mut This<'_>, round: u32, cx: &mut Cx<'_>) {
         Client::Regular => {
             let visits = &mut node.volatile.client;
             (visits.is_waiting, visits.was_answered) = (false, Some(false));
+            cx.own_timeout(node.stable.visits);
         }
         Client::Command(id) if !cx.on(TIMEOUT_IS_UNKNOWN) => {
             cx.reply(id, Outcome::Refused("it failed: no quorum has answered in time"));
@@ -95,6 +101,9 @@ pub fn give_up(node: &mut This<'_>, round: u32, cx: &mut Cx<'_>) {
 /// The client that asks by itself waits for its next request. Clients whose replicas have none any more
 /// have gone to the others, which are asked more often.
 pub fn wait(cx: &mut Cx<'_>) {
+    if cx.params().customers().is_some() {
+        return;
+    }
     let served = cx.nodes() - first_with_clients(cx.params(), cx.nodes());
     let us = match cx.us(CLIENTS) * u64::from(served) / u64::from(cx.nodes().max(1)) {
         0 => IDLE_US,
@@ -120,5 +129,6 @@ pub fn visit(node: &mut This<'_>, cx: &mut Cx<'_>) {
     let visits = &mut node.volatile.client;
     visits.last = Some(writes.map_or(Access::Read(None), Access::Write));
     visits.is_waiting = true;
+    cx.own_request(node.stable.visits, writes.and_then(name));
     serve(node, Client::Regular, writes, cx);
 }

@@ -112,7 +112,10 @@ fn stale_read(after: &After<'_>) -> Option<Answer> {
     let write = copies.flat_map(|disk| &disk.copy.values).find(|write| write.value == newer)?;
     let writer = NodeId(write.stamp.1);
 
-    let why = if after.dropped().is_some_and(|(id, copy)| id.to == node && copy.brings(newer)) {
+    let why = if after
+        .dropped()
+        .is_some_and(|(id, copy)| id.to == node && copy.brings(|value| value == newer))
+    {
         format!("its copy of x = {newer} was dropped")
     } else if after.is_down(writer) {
         format!("it missed x = {newer}, and node {writer}, which wrote that, is down")

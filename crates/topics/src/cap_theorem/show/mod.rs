@@ -10,6 +10,7 @@ use super::spec;
 use super::spec::facts::{self, Seen, values};
 use super::spec::observed::Observed;
 use super::state::{Stable, Timer, Volatile};
+use engine::sim::customers::Store;
 use engine::sim::free_play::FreePlay;
 use engine::sim::scene::{Scene, Staging};
 use engine::sim::{
@@ -28,6 +29,7 @@ impl Observe for ReplicatedRegister {
         Some(FreePlay::marked(free_play::consequence, free_play::next_work));
     const ASSUMPTIONS: &'static [Assumption] = spec::ASSUMPTIONS;
     const LIVENESS: &'static [Liveness] = spec::LIVENESS;
+    const STORE: Option<&'static Store> = Some(&spec::store::STORE);
     const FACTS: &'static [Fact<Self>] = facts::FACTS;
 
     fn layout(nodes: u16, _: &Params) -> Layout {
@@ -105,6 +107,10 @@ impl Observe for ReplicatedRegister {
             0 => DOWN_PERCENT,
             percent => percent,
         };
+        let theory = Exhibit::Series(availability::chart(nodes, down));
+        if cluster.world().has_customers() {
+            return vec![theory];
+        }
         vec![
             Exhibit::History(HistoryView {
                 title: "History",
@@ -113,7 +119,7 @@ impl Observe for ReplicatedRegister {
             }),
             observed.tally.table(nodes, lost).into(),
             Exhibit::Series(observed.tally.chart(cluster.world().now_us(), lost)),
-            Exhibit::Series(availability::chart(nodes, down)),
+            theory,
         ]
     }
 }

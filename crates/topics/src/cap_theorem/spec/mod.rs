@@ -4,6 +4,7 @@ pub mod facts;
 mod losses;
 pub mod observed;
 pub mod requests;
+pub mod store;
 mod tally;
 
 use super::ReplicatedRegister;
@@ -23,7 +24,10 @@ pub const INVARIANTS: &[Invariant<ReplicatedRegister>] = &[
     Invariant {
         name: "linearizable",
         sentence: "Each request takes effect at one moment between its call and its return, as on a single machine.",
-        check: |_, observed| observed.check(),
+        check: |cluster, observed| match cluster.world().account_of_customers() {
+            Some(account) => account.check_linearizable(),
+            None => observed.check(),
+        },
     },
     Invariant {
         name: "nothing-lost",

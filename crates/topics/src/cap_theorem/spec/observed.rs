@@ -23,6 +23,9 @@ impl Observed {
     /// Takes in a step.
     pub fn observe(&mut self, step: &Transition<'_, ReplicatedRegister>) {
         self.losses.observe(step);
+        if step.world().has_customers() {
+            return;
+        }
         let ended = self.requests.observe(step);
         if let Some(node) = step.actor() {
             ended.iter().for_each(|end| self.tally.count(node, *end));

@@ -280,7 +280,7 @@ impl Requests {
 /// Whether some replica has that value, or may still get it.
 fn is_held(value: i64, seen: &Seen<'_>) -> bool {
     let mut messages = seen.messages();
-    if messages.any(|(_, message)| message.brings(value)) {
+    if messages.any(|(_, message)| message.brings(|carried| carried == value)) {
         return true;
     }
     seen.ids().any(|id| {

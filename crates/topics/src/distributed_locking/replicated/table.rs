@@ -47,6 +47,7 @@ impl Operation {
     /// The operation of a log entry, if it is one.
     fn decode(op: Op) -> Option<Self> {
         let Op::Write(word) = op else { return None };
+        let word = u16::try_from(word).ok()?;
         let word = u32::from(word);
         let client = NodeId(u16::try_from((word >> REQUEST_BITS) % (1 << CLIENT_BITS)).ok()?);
         let request = turn(word);
@@ -109,7 +110,10 @@ mod tests {
                     Operation::Release(client, request),
                     Operation::Expire(client, request),
                 ] {
-                    assert_eq!(Operation::decode(Op::Write(operation.encode())), Some(operation));
+                    assert_eq!(
+                        Operation::decode(Op::Write(operation.encode().into())),
+                        Some(operation)
+                    );
                 }
             }
         }

@@ -1,19 +1,33 @@
 //! The replicated log with its compacted prefix. Knows no term rule and no network.
 
+use engine::sim::hash::hash_narrowed;
+use engine::sim::pages::Pages;
+use std::hash::{Hash, Hasher};
+
 /// A term of office: at most one leader each (§5.1).
 pub type Term = u32;
 /// A place in the log, from 1; 0 stands before the first entry.
 pub type Index = u32;
 
 /// What an entry asks of the state machine, a register `x`.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Op {
     /// `x ← value`.
-    Write(u16),
+    Write(u32),
     /// Reads `x` in its place among the writes, so that the answer is linearizable.
     Read,
     /// Nothing: lets a new leader commit at once what its predecessors left (§8).
     Noop,
+}
+
+/// A value takes two bytes on the wire, unless it needs more.
+impl Hash for Op {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        std::mem::discriminant(self).hash(state);
+        if let Op::Write(value) = self {
+            hash_narrowed::<u16>(*value, state);
+        }
+    }
 }
 
 /// One entry of the log.
@@ -26,27 +40,37 @@ pub struct Entry {
 }
 
 /// The state machine as it was after the entries that were compacted away (§7).
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Snapshot {
     /// The last entry that it stands for; 0 when nothing was compacted.
     pub last_index: Index,
     /// That entry's term.
     pub last_term: Term,
     /// The register; `None` when it was never written.
-    pub register: Option<u16>,
+    pub register: Option<u32>,
+}
+
+/// Its value is as wide on the wire as that of an [`Op`].
+impl Hash for Snapshot {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        (self.last_index, self.last_term, std::mem::discriminant(&self.register)).hash(state);
+        if let Some(value) = self.register {
+            hash_narrowed::<u16>(value, state);
+        }
+    }
 }
 
 /// A log: a snapshot of its beginning and the entries after it.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Log {
     snapshot: Snapshot,
-    entries: Vec<Entry>,
+    entries: Pages<Entry>,
 }
 
 impl Log {
     /// A log that holds these entries from index 1 on.
     pub fn of(entries: Vec<Entry>) -> Self {
-        Log { snapshot: Snapshot::default(), entries }
+        Log { snapshot: Snapshot::default(), entries: Pages::from_iter(entries) }
     }
     /// Becomes a copy of another log, in the memory that it has.
     pub(super) fn copy_from(&mut self, other: &Log) {
@@ -59,12 +83,12 @@ impl Log {
     }
     /// Entries after the snapshot, with their indices.
     pub fn entries(&self) -> impl Iterator<Item = (Index, &Entry)> {
-        (self.snapshot.last_index + 1..).zip(&self.entries)
+        (self.snapshot.last_index + 1..).zip(self.entries.iter())
     }
     /// The same, without those up to `index`.
     pub(super) fn entries_after(&self, index: Index) -> impl Iterator<Item = (Index, &Entry)> {
         let first = index.max(self.snapshot.last_index) + 1;
-        (first..).zip(self.place(first).and_then(|place| self.entries.get(place..)).unwrap_or(&[]))
+        (first..).zip(self.entries.iter_from(self.place(first).unwrap_or(usize::MAX)))
     }
     /// Index of the last entry; 0 for an empty log.
     pub fn last_index(&self) -> Index {
@@ -95,8 +119,11 @@ impl Log {
     }
     /// Up to `count` entries from `first` on.
     pub fn slice(&self, first: Index, count: usize) -> Vec<Entry> {
-        let rest = self.place(first).and_then(|place| self.entries.get(place..)).unwrap_or(&[]);
-        rest.get(..count.min(rest.len())).unwrap_or(&[]).to_vec()
+        self.entries
+            .iter_from(self.place(first).unwrap_or(usize::MAX))
+            .take(count)
+            .copied()
+            .collect()
     }
     /// Adds an entry at the end and says where it is.
     pub fn append(&mut self, entry: Entry) -> Index {
@@ -120,11 +147,11 @@ impl Log {
     }
     /// Replaces the entries up to `index` by the register's value after them. Nothing happens if
     /// they are not all there.
-    pub fn compact(&mut self, index: Index, register: Option<u16>) {
+    pub fn compact(&mut self, index: Index, register: Option<u32>) {
         let (Some(place), Some(last_term)) = (self.place(index), self.term_at(index)) else {
             return;
         };
-        self.entries.drain(..=place);
+        self.drop_up_to(place);
         self.snapshot = Snapshot { last_index: index, last_term, register };
     }
     /// Replaces the log's beginning by a leader's snapshot; entries after it stay if the log agrees
@@ -132,14 +159,15 @@ impl Log {
     pub fn install(&mut self, snapshot: Snapshot) -> bool {
         let agrees = self.term_at(snapshot.last_index) == Some(snapshot.last_term);
         match self.place(snapshot.last_index) {
-            Some(place) if agrees => {
-                self.entries.drain(..=place);
-            }
+            Some(place) if agrees => self.drop_up_to(place),
             None if agrees => {}
-            _ => self.entries.clear(),
+            _ => self.entries.truncate(0),
         }
         self.snapshot = snapshot;
         agrees
+    }
+    fn drop_up_to(&mut self, place: usize) {
+        self.entries = self.entries.iter_from(place + 1).copied().collect();
     }
     /// Whether another candidate's log is at least as up to date as this one (§5.4.1): the later
     /// last term wins, then the longer log.
@@ -153,9 +181,7 @@ mod tests {
     use super::*;
 
     fn log(terms: &[Term]) -> Log {
-        Log::of(
-            terms.iter().map(|term| Entry { term: *term, op: Op::Write(*term as u16) }).collect(),
-        )
+        Log::of(terms.iter().map(|term| Entry { term: *term, op: Op::Write(*term) }).collect())
     }
 
     #[test]

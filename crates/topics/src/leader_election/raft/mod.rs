@@ -135,4 +135,7 @@ impl Protocol for Raft {
     fn on_command(node: &mut Node<'_, Self>, id: CommandId, command: &Command, cx: &mut Cx<'_>) {
         replication::handle_command(&mut Server::among_all(node, cx), id, *command, cx);
     }
+    fn on_customer(node: &mut Node<'_, Self>, id: CommandId, writes: Option<u32>, cx: &mut Cx<'_>) {
+        Self::on_command(node, id, &writes.map_or(Command::Read, Command::Write), cx);
+    }
 }

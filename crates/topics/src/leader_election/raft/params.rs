@@ -110,7 +110,7 @@ pub fn backtracks_by_term(params: &Params) -> bool {
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Command {
     /// `x ← value`.
-    Write(u16),
+    Write(u32),
     /// What is `x`?
     Read,
 }
@@ -178,6 +178,6 @@ pub fn on_disk_at_start(params: &Params, node: usize) -> (Term, Vec<Entry>) {
 }
 
 /// Tells the entries of figure 7 apart: the term, then the last digit of the index.
-fn figure_7_value(index: Index, term: Term) -> u16 {
-    u16::try_from(term * 10 + index % 10).unwrap_or(0)
+fn figure_7_value(index: Index, term: Term) -> u32 {
+    term * 10 + index % 10
 }

@@ -33,7 +33,7 @@ pub struct Volatile {
     /// The highest entry applied to the state machine.
     pub last_applied: Index,
     /// The state machine: `x`, unless it was never written.
-    pub register: Option<u16>,
+    pub register: Option<u32>,
     pub standing: Standing,
     /// The leader of this term, once the node has heard from it.
     pub leader: Option<NodeId>,

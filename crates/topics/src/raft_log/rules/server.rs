@@ -102,7 +102,7 @@ pub fn write(node: &mut This<'_>, id: CommandId, cx: &mut Cx<'_>) -> Result<(), 
 
 /// The leader appends an entry, and sends it to these members.
 pub fn append(node: &mut This<'_>, members: Members, id: CommandId, number: u16, cx: &mut Cx<'_>) {
-    let command = raft::Command::Write(number);
+    let command = raft::Command::Write(number.into());
     step(node, members, cx, &|server, cx| replication::handle_command(server, id, command, cx));
 }
 

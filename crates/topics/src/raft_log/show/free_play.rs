@@ -52,7 +52,7 @@ fn first_missing(log: &Log, other: &Log) -> Option<Index> {
 fn succeeded_leader(after: &After<'_>) -> Option<Answer> {
     let node = elected(after).filter(|_| after.forgotten().is_some_and(|old| old.is_leader()))?;
     let disk = after.disk(node)?;
-    let (index, last) = (1..).zip(&after.ghost().committed).last()?;
+    let (index, last) = (1..).zip(after.ghost().committed.iter()).last()?;
     disk.log.holds(index, last.entry.term).then(|| {
         let term = disk.current_term;
         Answer::harmless(format!(

@@ -50,7 +50,7 @@ pub fn headline(cluster: &Cluster<'_, RaftLog>, ghost: &Ghost, leader: Option<Up
 }
 
 fn harm(cluster: &Cluster<'_, RaftLog>, ghost: &Ghost, leader: Option<Up<'_>>) -> Option<String> {
-    for (index, committed) in (1..).zip(&ghost.committed) {
+    for (index, committed) in (1..).zip(ghost.committed.iter()) {
         let lacks = |disk: &Stable| disk.log.entry(index) != Some(&committed.entry);
         if leader.is_some_and(|(_, disk, _)| committed.in_term < disk.current_term && lacks(disk)) {
             return Some(format!("The leader lacks committed entry {index}"));

@@ -135,7 +135,7 @@ fn log(
     };
 
     let pieces = Vec::from_iter((skipped + 1..=longest.max(PLACES_MIN)).map(place));
-    let committed = (1..).zip(&ghost.committed);
+    let committed = (1..).zip(ghost.committed.iter());
     let safe =
         committed.take_while(|(index, committed)| disk.log.entry(*index) == Some(&committed.entry));
     let line = (!ghost.committed.is_empty()).then(|| safe.count());

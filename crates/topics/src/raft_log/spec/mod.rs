@@ -106,7 +106,7 @@ fn is_load(operation: &Operation) -> bool {
 
 /// Until a change is committed, progress takes a majority of the old members too (thesis §4.2.4).
 fn can_do_alone(world: &World, side: &[NodeId]) -> bool {
-    let committed = world.ghost::<RaftLog>().into_iter().flat_map(|ghost| &ghost.committed);
+    let committed = world.ghost::<RaftLog>().into_iter().flat_map(|ghost| ghost.committed.iter());
     let log = Log::of(committed.map(|committed| committed.entry).collect());
     let members = Configuration::of(&log, world.nodes(), world.params()).members;
 

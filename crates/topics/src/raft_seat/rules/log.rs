@@ -29,7 +29,7 @@ pub fn take_claim(node: &mut This<'_>, id: CommandId, buyer: Buyer, cx: &mut Cx<
     } else if !cx.on(DECIDE_IN_ORDER) && is_taken(node.volatile.owner, buyer) {
         node.volatile.answer(id, buyer, Answer::Refused, cx);
     } else {
-        let command = Command::Write(buyer as u16);
+        let command = Command::Write(buyer as u32);
         step(node, cx, &|raft, cx| Raft::on_command(raft, id, &command, cx));
     }
 }

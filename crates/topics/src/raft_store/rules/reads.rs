@@ -3,6 +3,7 @@
 //! A server applies an entry in the step that commits it, so its state machine is never behind a
 //! read index, and no read has to remember one.
 
+use super::direct::Waiting;
 use super::server::{Server, ServerDisk};
 use crate::common::quorum::majority;
 use crate::raft_store::message::{Message, Round};
@@ -12,7 +13,7 @@ use crate::raft_store::params::{
 use crate::raft_store::request::Request;
 use crate::raft_store::{CLIENTS, Cx, Timer, servers};
 use engine::sim::sorted::SortedMap;
-use engine::sim::{NodeId, Params};
+use engine::sim::{NodeId, Outcome, Params};
 
 /// What a leader keeps in order to answer reads. New in each term.
 #[derive(Clone, PartialEq, Hash, Debug, Default)]
@@ -27,6 +28,7 @@ pub struct Reader {
     ahead: SortedMap<NodeId, Confirmation>,
     /// Each client's read that waits, and the first round that began after it arrived.
     pub waiting: [Option<(Request, u32)>; CLIENTS],
+    pub direct: Waiting,
 }
 
 /// The latest round that a follower has confirmed, and the beginning of the latest lease that it granted.
@@ -86,7 +88,12 @@ impl Server<'_> {
         if waiting.is_none_or(|(known, _)| known != request) {
             *waiting = Some((request, reader.asked + 1));
         }
-        if !reader.needs_no_round(cx) {
+        self.confirm_and_answer(cx);
+    }
+
+    /// Goes on with a read that has just begun to wait.
+    pub fn confirm_and_answer(&mut self, cx: &mut Cx<'_>) {
+        if !self.memory.reader.needs_no_round(cx) {
             self.ask_for_confirmation(cx);
         }
         self.answer_reads(cx);
@@ -152,9 +159,14 @@ impl Server<'_> {
         for waiting in &mut reader.waiting {
             if let Some((request, _)) = waiting.take_if(|(_, round)| *round <= confirmed) {
                 cx.rule("answer a read");
-                let value = self.memory.machine.values[request.command.key];
+                let value = self.memory.machine.digit(request.command.key);
                 cx.send(request.client, Message::Answer(request, value));
             }
+        }
+        let ready = reader.direct.reads.partition_point(|(.., round)| *round <= confirmed);
+        for (id, key, _) in reader.direct.reads.drain(..ready) {
+            cx.rule("answer a read");
+            cx.reply(id, Outcome::Done(self.memory.machine.values[key].into()));
         }
     }
 }

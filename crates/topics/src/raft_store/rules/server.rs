@@ -1,5 +1,6 @@
 //! A server: Raft, the requests that go into its log, and the state machine that they come out to.
 
+use super::direct::Direct;
 use super::machine::Machine;
 use super::reads::{self, Reader};
 use crate::leader_election::raft::{self, Index, Raft};
@@ -80,7 +81,7 @@ impl Server<'_> {
             cx.send(request.client, Message::NotLeader(request, self.memory.raft.leader));
         } else if request.command.writes.is_some() || Reads::of(cx.params()) == Reads::Log {
             let id = CommandId { client: request.client.0, k: request.serial.into() };
-            let command = raft::Command::Write(request.encode(cx.nodes()));
+            let command = raft::Command::Write(request.encode(cx.nodes()).into());
             self.step(cx, &|node, cx| Raft::on_command(node, id, &command, cx));
         } else {
             self.begin_read(request, cx);
@@ -88,7 +89,7 @@ impl Server<'_> {
     }
 
     /// A step of Raft, and what follows from it for the store.
-    fn step(
+    pub(super) fn step(
         &mut self,
         cx: &mut Cx<'_>,
         handler: &dyn Fn(&mut Node<'_, Raft>, &mut Context<'_, Raft>),
@@ -109,6 +110,9 @@ impl Server<'_> {
     /// Only the leader that took a request answers it. After a change of leader, the client retries.
     fn execute(&mut self, index: Index, cx: &mut Cx<'_>) {
         let Some(entry) = self.disk.raft.log.entry(index) else { return };
+        if let Some(direct) = Direct::decode(entry.op) {
+            return self.execute_direct(index, direct, cx);
+        }
         let Some(request) = Request::decode(entry.op, cx.nodes()) else { return };
         let value = self.memory.machine.apply(request, cx);
         if self.memory.raft.is_leader() && entry.term == self.disk.raft.current_term {

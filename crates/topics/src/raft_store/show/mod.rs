@@ -10,6 +10,7 @@ use super::spec::{self, facts};
 use super::{Disk, Memory, RaftTimer, Store, Timer, servers};
 use crate::common::roles;
 use crate::leader_election::raft::Raft;
+use engine::sim::customers;
 use engine::sim::scene::{Scene, Staging};
 use engine::sim::{
     Actor, Assumption, Cast, Cluster, Exhibit, Fact, Figure, Invariant, Layout, Liveness, NodeId,
@@ -21,6 +22,7 @@ use std::ops::Range;
 impl Observe for Store {
     const TUNING: Tuning = super::params::TUNING;
     const INVARIANTS: &'static [Invariant<Self>] = spec::INVARIANTS;
+    const STORE: Option<&'static customers::Store> = Some(&spec::store::STORE);
     const FACTS: &'static [Fact<Self>] = facts::ALL;
     const ASSUMPTIONS: &'static [Assumption] = spec::ASSUMPTIONS;
     const LIVENESS: &'static [Liveness] = spec::LIVENESS;

@@ -77,7 +77,7 @@ fn wronged(calls: &Calls, client: NodeId) -> Option<String> {
 /// A server's value of this key, and beside it a request that it has logged but not applied:
 /// the latest write, or else a read.
 fn stored(disk: &ServerDisk, memory: &ServerMemory, key: usize) -> Slots {
-    let value = memory.machine.values[key];
+    let value = memory.machine.digit(key);
     let applied = Piece::new(0_u8, format!("{} = {value}", KEYS[key]), color(value));
     let log = &disk.raft.log;
     let unapplied = memory.raft.last_applied + 1..=log.last_index();

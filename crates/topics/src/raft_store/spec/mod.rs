@@ -2,6 +2,7 @@
 
 pub mod facts;
 pub mod history;
+pub mod store;
 
 use super::params::{self, ELECTION_TIMEOUT_MAX, ELECTION_TIMEOUT_MIN, LEASE, Reads};
 use super::{Store, servers};
@@ -29,7 +30,10 @@ const ELECTIONS: u64 = 13;
 pub const INVARIANTS: &[Invariant<Store>] = &[Invariant {
     name: "linearizable",
     sentence: "Each request seems to take effect once, at one moment between its call and its answer.",
-    check: |_, calls| calls.check(),
+    check: |cluster, calls| match cluster.world().account_of_customers() {
+        Some(account) => account.check_linearizable(),
+        None => calls.check(),
+    },
 }];
 
 pub const ASSUMPTIONS: &[Assumption] = &[

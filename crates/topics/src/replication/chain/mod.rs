@@ -18,7 +18,9 @@ mod rules;
 mod show;
 mod spec;
 
-use crate::common::letter::Letter;
+use crate::common::letter::{Letter, spelled};
+use crate::common::long_log::LongLog;
+use engine::sim::pages::Pages;
 use engine::sim::{CommandId, Context, Env, Messages, Node, NodeId, ParamSpec, Protocol, Timers};
 use params::Command;
 use spec::ghost::Ghost;
@@ -50,7 +52,7 @@ pub struct Servers {
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Stable {
     /// The paper's Hist: all updates that the server has.
-    pub history: Vec<Update>,
+    pub history: LongLog<Update>,
     /// Up to here they are complete: the tail has them. Those after it are the paper's Sent.
     pub complete: Position,
     /// The chain, as the master has it. Servers don't keep it on disk.
@@ -82,7 +84,7 @@ pub enum Message {
     #[says("Forward after position {after}: {}", text(updates))]
     #[label(if updates.len() == 1 => "Write {}", text(updates))]
     #[label("{} writes", updates.len())]
-    Forward { version: u32, after: Position, updates: Vec<Update> },
+    Forward { version: u32, after: Position, updates: Pages<Update> },
     /// The tail has the updates up to here.
     #[reply("ok", Leader)]
     #[says((position) => "The tail has everything up to position {position}")]
@@ -214,10 +216,14 @@ impl Protocol for Chain {
             Command::Read => rules::handle_read(node, id, cx),
         }
     }
+    fn on_customer(node: &mut This<'_>, id: CommandId, writes: Option<u32>, cx: &mut Cx<'_>) {
+        let command = writes.map(Letter::of_customer).map_or(Command::Read, Command::Write);
+        Self::on_command(node, id, &command, cx);
+    }
 }
 
 /// The last position of a history.
-pub fn end(history: &[Update]) -> Position {
+pub fn end(history: &Pages<Update>) -> Position {
     Position::try_from(history.len()).unwrap_or(Position::MAX)
 }
 
@@ -249,11 +255,8 @@ impl Volatile {
 }
 
 /// "ABC".
-fn text(history: &[Update]) -> String {
-    if history.is_empty() {
-        return "nothing".to_owned();
-    }
-    history.iter().map(|update| update.value.to_string()).collect()
+fn text(history: &Pages<Update>) -> String {
+    spelled(history.iter().map(|update| update.value))
 }
 
 /// "0 → 1 → 2".

@@ -27,7 +27,10 @@ pub struct Meter {
 /// Whether this node is the one that measures.
 fn measures(cx: &Cx<'_>) -> bool {
     let is_last = cx.me().0 + 1 == cx.nodes();
-    is_last && cx.me().0 >= Quorums::of(cx.params(), cx.nodes()).n && cx.on(MEASURE)
+    is_last
+        && cx.me().0 >= Quorums::of(cx.params(), cx.nodes()).n
+        && cx.on(MEASURE)
+        && cx.params().customers().is_none()
 }
 
 /// Waits until it is time for the next write.

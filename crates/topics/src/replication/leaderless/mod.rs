@@ -268,4 +268,7 @@ impl Protocol for Leaderless {
         };
         coordinator::begin(node, Some(id), value, cx);
     }
+    fn on_customer(node: &mut This<'_>, id: CommandId, writes: Option<u32>, cx: &mut Cx<'_>) {
+        coordinator::begin(node, Some(id), writes.map(Letter::of_customer), cx);
+    }
 }

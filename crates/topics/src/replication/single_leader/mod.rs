@@ -22,9 +22,11 @@ mod rules {
 mod show;
 mod spec;
 
-use crate::common::letter::Letter;
+use crate::common::letter::{Letter, spelled};
+use crate::common::long_log::LongLog;
 use crate::common::samples::Samples;
 use crate::common::text::several;
+use engine::sim::pages::Pages;
 use engine::sim::{
     CommandId, Context, Env, MessageKind, Messages, Node, NodeId, Outcome, ParamSpec, Params,
     Protocol, Timers, Tone,
@@ -59,11 +61,14 @@ pub struct Entry {
     pub value: Letter,
 }
 
+/// Writes in the order in which a leader took them.
+pub type Log = LongLog<Entry>;
+
 /// A log, and the epoch of the last leader whose log it followed.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct History {
     pub followed: Epoch,
-    pub log: Vec<Entry>,
+    pub log: Log,
 }
 
 /// What survives a crash.
@@ -75,7 +80,7 @@ pub struct Stable {
     /// Up to here the log is on disk and not only in the cache of the operating system.
     pub flushed: Position,
     /// Writes that it took out of its log, because a new leader didn't have them.
-    pub dropped: Vec<Entry>,
+    pub dropped: Pages<Entry>,
     /// Whether it replaces a lost disk. Node 0 does not lead by default then.
     pub is_replacement: bool,
 }
@@ -117,7 +122,7 @@ pub struct Leading {
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Message {
     /// "I lead in this epoch, and this is my log after that position." Without writes: a heartbeat.
-    Append { epoch: Epoch, after: Position, entries: Vec<Entry> },
+    Append { epoch: Epoch, after: Position, entries: Pages<Entry> },
     /// "I have your log up to here."
     Ack(Epoch, Position),
     /// "I have your log only up to here: start from there."
@@ -324,15 +329,19 @@ impl Protocol for SingleLeader {
             Command::Read => cx.reply(id, Outcome::Done(end(&node.stable.history.log).into())),
         }
     }
+    fn on_customer(node: &mut This<'_>, id: CommandId, writes: Option<u32>, cx: &mut Cx<'_>) {
+        let command = writes.map(Letter::of_customer).map_or(Command::Read, Command::Write);
+        Self::on_command(node, id, &command, cx);
+    }
 }
 
 /// The last position of a log.
-pub fn end(log: &[Entry]) -> Position {
+pub fn end(log: &Pages<Entry>) -> Position {
     Position::try_from(log.len()).unwrap_or(Position::MAX)
 }
 
 /// The write at a position.
-pub fn at(log: &[Entry], position: Position) -> Option<&Entry> {
+pub fn at(log: &Pages<Entry>, position: Position) -> Option<&Entry> {
     log.get((position as usize).checked_sub(1)?)
 }
 
@@ -356,9 +365,6 @@ impl Volatile {
 const LETTERS_MAX: usize = 6;
 
 /// The letters of a log: "ABC".
-fn text(log: &[Entry]) -> String {
-    if log.is_empty() {
-        return "nothing".to_owned();
-    }
-    log.iter().map(|entry| entry.value.to_string()).collect()
+fn text(log: &Pages<Entry>) -> String {
+    spelled(log.iter().map(|entry| entry.value))
 }

@@ -2,6 +2,7 @@
 
 mod moment;
 mod network;
+mod places;
 mod seed;
 
 pub use network::network_control;
@@ -73,6 +74,15 @@ pub fn SettingsPanel(props: &PanelsProps) -> Html {
     rules.retain(|rule| !offer.main.contains(rule));
     others.retain(|other| !offer.main.contains(other));
 
+    let algorithm = run.timeline().setup().algorithm;
+    let has_places = offer.is_free && algorithm.store().is_some();
+    let has_customers = run.scenario.params.customers().is_some();
+    if let Some(store) = algorithm.store().filter(|_| has_customers) {
+        let is_replaced =
+            |index: u16| store.replaced.contains(&algorithm.params()[usize::from(index)].name);
+        others.retain(|other| !matches!(other, Changed::Param(index) if is_replaced(*index)));
+    }
+
     // The title's "1 rule off" leads here. Later, the fold is the reader's to open and close.
     let opens_on_rules = use_state(|| {
         let timeline = run.timeline();
@@ -87,8 +97,10 @@ pub fn SettingsPanel(props: &PanelsProps) -> Html {
     let seed = html! { <Seed seed={run.scenario.seed} onset={act.reform(|seed| Action::Set(Setting::Seed(seed)))}/> };
     html! {
         <div class="settings" data-help={shows_help.then_some("")}>
+            if has_places && run.scenario.params.has_places() { <div class="settings-main">{ places::main(run, act) }</div> }
             <div class="settings-main">{ rows(&offer.main) }</div>
             <div class="settings-main">{ lockable(network.clone(), network::loss_and_latency(run, Scope::Everywhere, act)) }</div>
+            if has_places && !run.scenario.params.has_places() { <div class="settings-main">{ places::main(run, act) }</div> }
             if offer.is_free && props.split.is_none() { <moment::PauseAt act={act.clone()}/> }
             <div class="settings-acts">
                 <button class="link-btn" type="button" onclick={toggle_help}>{ if *shows_help { "Hide help" } else { "Show help" } }</button>
@@ -97,12 +109,13 @@ pub fn SettingsPanel(props: &PanelsProps) -> Html {
                 }
             </div>
             if *shows_help && offer.is_free { <p class="exhibit-note">{ RULE }</p> }
+            if has_places { { places::details(run, act) } }
             if !rules.is_empty() {
                 <details open={*opens_on_rules}><summary>{ "Rule switches" }</summary>{ rows(&rules) }</details>
             }
             <details>
                 <summary>{ "More settings" }</summary>
-                if offer.is_free {
+                if offer.is_free && !has_customers {
                     { switch("Clients make extra requests", ASKS_AGAIN, offer.has_extra_requests, None, act.reform(Action::ExtraRequests)) }
                 }
                 { rows(&others) }

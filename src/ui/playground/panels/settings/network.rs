@@ -29,10 +29,11 @@ fn conditions(
     (now, act.reform(move |new| Action::Set(Setting::Network(scope, Some(new)))))
 }
 
-/// The two conditions that most questions are about.
+/// The two conditions that most questions are about. Regions have latencies of their own.
 pub fn loss_and_latency(run: &Run, scope: Scope, act: &Callback<Action>) -> Html {
     let (now, set) = conditions(run, scope, act);
-    html! { <>{ loss(now, &set) }{ latency(now, &set) }</> }
+    let is_replaced = scope == Scope::Everywhere && run.scenario.params.regions().is_some();
+    html! { <>{ loss(now, &set) }if !is_replaced { { latency(now, &set) } }</> }
 }
 
 #[derive(Properties, PartialEq)]
@@ -165,7 +166,7 @@ fn latency(now: Conditions, set: &Callback<Conditions>) -> Html {
     }
 }
 
-fn delay(label: &'static str, us: u64, onset: Callback<u64>) -> Html {
+pub(super) fn delay(label: &'static str, us: u64, onset: Callback<u64>) -> Html {
     let track = (LATENCY_US_USUAL.max(us).cast_signed(), 1_000);
     html! {
         <Slider {label} help="One way, for each message." value={us.cast_signed()} min={0} max={limits::DELAY_US_MAX.cast_signed()}

@@ -189,6 +189,6 @@ fn ask(
 /// Raft knows the command by the index that its entry will have.
 fn append(stable: &mut RaftStable, server: &mut Server, operation: Operation, cx: &mut Cx<'_>) {
     let id = CommandId { client: 0, k: stable.log.last_index() + 1 };
-    let command = raft::Command::Write(operation.encode());
+    let command = raft::Command::Write(operation.encode().into());
     step(stable, server, cx, |node, cx| Raft::on_command(node, id, &command, cx));
 }

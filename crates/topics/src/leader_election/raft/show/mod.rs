@@ -13,6 +13,7 @@ use super::spec::{self, facts};
 use super::state::{Leadership, Stable, Standing, Volatile, quorum};
 use super::{Raft, Timer};
 use crate::common::roles;
+use engine::sim::customers::Store;
 use engine::sim::free_play::FreePlay;
 use engine::sim::scene::{Scene, Seats, Staging};
 use engine::sim::{
@@ -36,6 +37,7 @@ const ENTRY: ItemKind = ItemKind::new(
 impl Observe for Raft {
     const TUNING: Tuning = super::params::TUNING;
     const INVARIANTS: &'static [Invariant<Self>] = &invariants::all();
+    const STORE: Option<&'static Store> = Some(&spec::store::STORE);
     const FACTS: &'static [Fact<Self>] = facts::ALL;
     const FREE_PLAY: Option<FreePlay<Self>> =
         Some(FreePlay::marked(free_play::consequence, free_play::next_work));
@@ -170,9 +172,12 @@ impl Observe for Raft {
 }
 
 fn on_disk(disk: &Stable) -> NodeView {
-    let entries = disk.log.entries();
-    let entries =
-        entries.map(|(index, entry)| format!("{}:{}", place(index, entry.term), op(entry.op)));
+    let hidden = disk.log.last_index().saturating_sub(LEDGER_COLUMNS_MAX);
+    let earlier = (hidden > disk.log.snapshot().last_index).then(|| "…".to_owned());
+    let latest = disk.log.entries_after(hidden);
+    let latest =
+        latest.map(|(index, entry)| format!("{}:{}", place(index, entry.term), op(entry.op)));
+    let entries = earlier.into_iter().chain(latest);
     let view = NodeView::new(format!("term {}", disk.current_term))
         .disk("currentTerm", disk.current_term, "The latest term that the node has seen.")
         .disk("votedFor", name(disk.voted_for, "nobody"), "Who has the node's vote in that term.")
@@ -233,7 +238,7 @@ pub fn name(node: Option<NodeId>, nobody: &str) -> String {
     node.map_or_else(|| nobody.to_owned(), |node| format!("node {node}"))
 }
 
-fn register(register: Option<u16>) -> String {
+fn register(register: Option<u32>) -> String {
     register.map_or_else(|| "x was never written".to_owned(), |value| format!("x = {value}"))
 }
 

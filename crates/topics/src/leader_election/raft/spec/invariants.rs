@@ -5,6 +5,7 @@ use crate::leader_election::raft::RunsRaft;
 use crate::leader_election::raft::log::{Entry, Index, Log, Op, Term};
 use crate::leader_election::raft::message::Message;
 use crate::leader_election::raft::state::{Stable, Volatile};
+use engine::sim::pages::Pages;
 use engine::sim::{Broken, Choice, Cluster, Invariant, NodeId, Transition};
 
 /// History that no node has.
@@ -13,7 +14,7 @@ pub struct Ghost {
     /// Who led each term, in order of the terms.
     led: Vec<Led>,
     /// What was committed, from index 1 on.
-    pub committed: Vec<Committed>,
+    pub committed: Pages<Committed>,
     /// How far each node has applied, by node; 0 for those that are down.
     applied: Vec<Index>,
     /// The last vote that each node granted: the term, and to whom.
@@ -230,9 +231,10 @@ impl Ghost {
     /// Whether the leader of `term` has all entries after `from` that were committed in earlier
     /// terms.
     fn check_completeness(&mut self, node: NodeId, term: Term, log: &Log, from: Index) {
-        let missing = (1..).zip(&self.committed).skip(from as usize).find(|(index, committed)| {
-            committed.in_term < term && !log.holds(*index, committed.entry.term)
-        });
+        let missing =
+            (from + 1..).zip(self.committed.iter_from(from as usize)).find(|(index, committed)| {
+                committed.in_term < term && !log.holds(*index, committed.entry.term)
+            });
         if let Some((index, committed)) = missing {
             self.breaches.completeness.get_or_insert((node, term, index, committed.in_term));
         }
@@ -315,14 +317,18 @@ fn place<T: Default + Clone>(table: &mut Vec<T>, node: NodeId) -> Option<&mut T>
 }
 
 /// Whether a log's snapshot is what the committed entries up to its end lead to.
-fn is_state_after(committed: &[Committed], log: &Log) -> bool {
+fn is_state_after(committed: &Pages<Committed>, log: &Log) -> bool {
     let snapshot = log.snapshot();
-    let Some(prefix) = committed.get(..snapshot.last_index as usize) else { return true };
-    let register = prefix.iter().rev().find_map(|committed| match committed.entry.op {
+    let count = snapshot.last_index as usize;
+    if count > committed.len() {
+        return true;
+    }
+    let mut prefix = committed.iter().take(count);
+    let register = prefix.clone().rev().find_map(|committed| match committed.entry.op {
         Op::Write(value) => Some(value),
         Op::Read | Op::Noop => None,
     });
-    prefix.last().is_none_or(|last| last.entry.term == snapshot.last_term)
+    prefix.next_back().is_none_or(|last| last.entry.term == snapshot.last_term)
         && register == snapshot.register
 }
 
@@ -331,7 +337,7 @@ fn log_kept_up_to<P: RunsRaft>(seen: &Transition<'_, P>, log: &Log, leads: bool)
     let appended_one = || log.last_index().saturating_sub(1);
     let delivered = seen.delivered().map(|(_, message)| P::raft_message(message));
     match (seen.step().choice, delivered) {
-        (Choice::Command { .. }, _) => Some(appended_one()),
+        (Choice::Command { .. } | Choice::Customer(_), _) => Some(appended_one()),
         (_, Some(Message::AppendEntries { prev_log_index, entries, .. })) => {
             (!entries.is_empty()).then_some(*prev_log_index)
         }
@@ -373,7 +379,7 @@ pub fn mismatch(a: &Log, b: &Log, kept: Index) -> Option<Index> {
 mod tests {
     use super::*;
 
-    fn log(entries: &[(Term, u16)]) -> Log {
+    fn log(entries: &[(Term, u32)]) -> Log {
         Log::of(
             entries
                 .iter()

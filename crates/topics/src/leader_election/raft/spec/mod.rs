@@ -2,6 +2,7 @@
 
 pub mod facts;
 pub mod invariants;
+pub mod store;
 
 use super::Raft;
 use super::params::{HEARTBEAT, election_timeout_us};

@@ -5,8 +5,11 @@ pub mod master;
 use super::params::{ALIVE, ANY_READS, COMPLETE, LEASE, PATIENCE, RESEND};
 use super::{Cx, Message, Position, Servers, This, Timer, Update, Volatile, end, master};
 use crate::common::letter::Letter;
+use engine::sim::pages::Pages;
 use engine::sim::{CommandId, Outcome};
 
+/// With customers, the most updates in one message. Behind a cut link they would pile up without end.
+const BATCH_MAX: usize = 128;
 const NOT_THE_HEAD: &str = "only the head of the chain takes writes";
 const NOT_THE_TAIL: &str = "only the tail of the chain answers reads";
 const NO_LEASE: &str = "the master doesn't answer, so this server may be out of the chain";
@@ -34,7 +37,8 @@ fn pass_on(node: &mut This<'_>, cx: &mut Cx<'_>) {
     let after = if cx.on(RESEND) { node.stable.complete } else { last.saturating_sub(1) };
     if after < last {
         cx.rule("pass it on");
-        let updates = node.stable.history.iter().skip(after as usize).copied().collect();
+        let most = if cx.params().customers().is_some() { BATCH_MAX } else { usize::MAX };
+        let updates = node.stable.history.iter_from(after as usize).take(most).copied().collect();
         cx.send(successor, Message::Forward { version: servers.version, after, updates });
     }
 }
@@ -44,7 +48,7 @@ pub fn handle_forward(
     node: &mut This<'_>,
     version: u32,
     after: Position,
-    updates: &[Update],
+    updates: &Pages<Update>,
     cx: &mut Cx<'_>,
 ) {
     let is_current =
@@ -60,7 +64,7 @@ pub fn handle_forward(
         return;
     }
     cx.rule("add what is new");
-    history.extend(updates.iter().skip(known as usize));
+    history.extend(updates.iter_from(known as usize).copied());
     if end(history) > has {
         pass_on(node, cx);
     } else if node.volatile.is_tail(cx.me()) || node.stable.complete > after {
@@ -73,7 +77,8 @@ pub fn handle_forward(
 fn finish(node: &mut This<'_>, cx: &mut Cx<'_>) {
     cx.rule("answer at the tail");
     let stable = &mut *node.stable;
-    for (place, update) in stable.history.iter().enumerate().skip(stable.complete as usize) {
+    let first = stable.complete as usize;
+    for (place, update) in (first..).zip(stable.history.iter_from(first)) {
         cx.say(|| format!("{} has gone through the whole chain: I acknowledge it.", update.value));
         cx.reply(update.client, Outcome::Done(i64::try_from(place + 1).unwrap_or(i64::MAX)));
     }

@@ -6,7 +6,9 @@ mod scene;
 use super::spec::ghost::{self, Ghost, servers};
 use super::spec::{self, Seen};
 use super::{Chain, Position, Stable, Timer, Update, Volatile, end, master, order, text};
+use engine::sim::customers::Store;
 use engine::sim::free_play::FreePlay;
+use engine::sim::pages::Pages;
 use engine::sim::scene::{Scene, Seats, Staging};
 use engine::sim::{
     Actor, Assumption, Cast, Cell, Cluster, EventMark, Exhibit, Fact, Figure, Invariant, Layout,
@@ -26,6 +28,7 @@ impl Observe for Chain {
         Some(FreePlay::new(free_play::consequence, free_play::next_work));
     const ASSUMPTIONS: &'static [Assumption] = spec::ASSUMPTIONS;
     const LIVENESS: &'static [Liveness] = spec::LIVENESS;
+    const STORE: Option<&'static Store> = Some(&spec::store::STORE);
     const FACTS: &'static [Fact<Self>] = spec::FACTS;
 
     fn observe(ghost: &mut Ghost, seen: &Transition<'_, Self>) {
@@ -80,7 +83,7 @@ impl Observe for Chain {
             .disk("complete", disk.complete, "The tail has the updates up to this position.");
         let Some(memory) = cluster.memory(node) else { return view };
         let Some(servers) = &memory.servers else { return view };
-        let sent = disk.history.get(disk.complete as usize..).unwrap_or_default();
+        let sent = &disk.history.iter_from(disk.complete as usize).copied().collect();
         view.memory(
             "Sent",
             text(sent),
@@ -105,12 +108,13 @@ impl Observe for Chain {
 }
 
 /// "…CDEFGH".
-fn badge(history: &[Update]) -> String {
+fn badge(history: &Pages<Update>) -> String {
     let first = history.len().saturating_sub(BADGE_MAX);
     let more = if first > 0 { "…" } else { "" };
-    match history.get(first..) {
-        Some([]) | None => "empty".to_owned(),
-        Some(last) => format!("{more}{}", text(last)),
+    match history.last().map(|last| last.value) {
+        None => "empty".to_owned(),
+        Some(value) if value.number().is_some() => format!("{more}{value}"),
+        Some(_) => format!("{more}{}", text(&history.iter_from(first).copied().collect())),
     }
 }
 

@@ -45,8 +45,7 @@ pub fn scene(cluster: &Cluster<'_, Chain>, ghost: &Ghost) -> Scene {
 
 /// Where the chain is broken, or else how far down the latest write has come.
 fn headline(cluster: &Cluster<'_, Chain>, order: &[NodeId]) -> Headline {
-    let logs =
-        Vec::from_iter(order.iter().filter_map(|node| Some(&cluster.disk(*node)?.history[..])));
+    let logs = Vec::from_iter(order.iter().filter_map(|node| Some(&cluster.disk(*node)?.history)));
     if logs.windows(2).any(|pair| !pair[0].starts_with(pair[1])) {
         return Headline::harm("The logs along the chain disagree");
     }

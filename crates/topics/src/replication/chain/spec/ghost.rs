@@ -2,7 +2,7 @@
 
 use crate::common::text::several;
 use crate::replication::chain::params::{Command, FORWARD, PREFIX};
-use crate::replication::chain::{Chain, Position, Servers, Update, master};
+use crate::replication::chain::{Chain, Position, Servers, master};
 use engine::sim::sorted::SortedMap;
 use engine::sim::{
     Broken, Choice, Cluster, CommandId, Commands, Invariant, NodeId, Outcome, Transition,
@@ -62,20 +62,21 @@ pub const INVARIANTS: &[Invariant<Chain>] = &[
     Invariant {
         name: FORWARD,
         sentence: "A read never returns an older state than some client knew of before it began.",
-        check: |_, ghost| forward(ghost),
+        check: |cluster, ghost| match cluster.world().account_of_customers() {
+            Some(account) => account.check_linearizable(),
+            None => forward(ghost),
+        },
     },
 ];
 
 /// The paper's Update Propagation Invariant: for a server i before a server j in the chain, Hist of j is a
 /// prefix of Hist of i (§3).
 fn prefix(cluster: &Cluster<'_, Chain>) -> Result<(), Broken> {
-    let history = |server: NodeId| -> &[Update] {
-        cluster.disk(server).map_or(&[], |disk| disk.history.as_slice())
-    };
+    let history = |server: NodeId| cluster.disk(server).map(|disk| &disk.history);
     let order = servers(cluster).map_or(&[][..], |servers| &servers.order);
     for pair in order.windows(2) {
         let [before, after] = *pair else { continue };
-        if !history(before).starts_with(history(after)) {
+        if history(before).zip(history(after)).is_some_and(|(own, next)| !own.starts_with(next)) {
             let says = format!(
                 "Node {after} has updates that node {before}, before it in the chain, lacks or has in another order."
             );

@@ -1,6 +1,7 @@
 //! What chain replication promises: liveness, assumptions, and facts.
 
 pub mod ghost;
+pub mod store;
 
 use super::params::{ALIVE, FORWARD, LEASE, PATIENCE};
 use super::{Chain, Message, Position, end, master, order};

@@ -3,6 +3,7 @@
 use super::repair;
 use crate::common::letter::Letter;
 use crate::replication::leaderless::params::{PATIENCE, Quorums, READ_REPAIR, STRICT};
+use crate::replication::leaderless::spec::store::name;
 use crate::replication::leaderless::{
     Answered, Cx, Message, Record, Request, Stable, This, Timer, is_older, meter, newer,
 };
@@ -32,6 +33,9 @@ pub fn begin(
         quorums,
         stand_ins: Vec::new(),
     });
+    if client.is_none() {
+        cx.own_request(number, writes.map(name));
+    }
     cx.set_timer(Timer::Patience(number), cx.us(PATIENCE));
     for home in (0..quorums.n).map(NodeId) {
         ask(node, number, home, None, cx);
@@ -114,13 +118,16 @@ pub fn handle_answer(
         let (client, is_write) = (request.client, request.writes.is_some());
         let quorum = request.answers.iter().map(|(node, _)| 1_u8 << node.0).sum();
         cx.say(|| format!("{needed} nodes have answered. That is enough."));
+        let answer = record.map_or(0, |record| record.value.answer().into());
         match client {
             Some(client) => {
                 node.volatile.answered = Some(Answered { client, is_write, quorum, record });
-                let value = record.map_or(0, |record| i64::from(record.value.place()) + 1);
-                cx.reply(client, Outcome::Done(value));
+                cx.reply(client, Outcome::Done(answer));
             }
-            None => meter::note(&mut node.volatile.meter, is_write, record, cx),
+            None => {
+                cx.own_answer(number, answer, record.map(name));
+                meter::note(&mut node.volatile.meter, is_write, record, cx);
+            }
         }
     }
     let Some(request) = node.volatile.requests.get_mut(place) else { return };
@@ -169,6 +176,7 @@ pub fn run_out_of_patience(node: &mut This<'_>, number: u32, cx: &mut Cx<'_>) {
                 cx.reply(client, Outcome::Refused(TOO_FEW));
             }
             if client.is_none() {
+                cx.own_timeout(number);
                 meter::start(cx);
             }
         }

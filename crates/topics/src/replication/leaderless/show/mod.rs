@@ -11,6 +11,8 @@ use super::{Leaderless, Record, Request, Stable, Timer, Volatile};
 use crate::common::letter::Letter;
 use crate::common::text;
 use crate::replication::theory::stale_probability;
+use engine::sim::account::Account;
+use engine::sim::customers::{FIRST_VALUE, Store};
 use engine::sim::free_play::FreePlay;
 use engine::sim::numbers::number;
 use engine::sim::scene::{Scene, Seats, Staging};
@@ -27,6 +29,7 @@ impl Observe for Leaderless {
         Some(FreePlay::new(free_play::consequence, free_play::next_work));
     const ASSUMPTIONS: &'static [Assumption] = spec::ASSUMPTIONS;
     const LIVENESS: &'static [Liveness] = spec::LIVENESS;
+    const STORE: Option<&'static Store> = Some(&spec::store::STORE);
     const FACTS: &'static [Fact<Self>] = spec::FACTS;
 
     fn observe(ghost: &mut Ghost, seen: &Transition<'_, Self>) {
@@ -46,6 +49,9 @@ impl Observe for Leaderless {
         }
     }
     fn answer(told: i64) -> Option<String> {
+        if told >= FIRST_VALUE.into() {
+            return Some(told.to_string());
+        }
         let place = u32::try_from(told - 1).ok();
         Some(place.map_or("nothing".to_owned(), |place| Letter::nth(place).to_string()))
     }
@@ -173,19 +179,22 @@ fn staleness(cluster: &Cluster<'_, Leaderless>) -> Series {
     };
     let points = meter.into_iter().flat_map(|meter| (0..).zip(&meter.reads)).filter_map(point);
     let frozen = 100.0 * stale_probability(n, w, r);
-    let says = match meter.map(super::meter::Meter::total) {
-        _ if !cluster.params().on(MEASURE) => {
-            "Nothing is measured: turn on “Measure staleness” and start again.".to_owned()
-        }
-        Some((reads @ 1.., 0)) if w + r <= n => format!(
-            "0 of {reads} reads missed the write before them. A read misses a write only where \
+    let totals = cluster.world().account().map(Account::totals);
+    let mut says = match totals.map(|totals| (totals.reads, totals.stale, totals.oldest_ms)) {
+        None | Some((0, ..)) => "No reads yet.".to_owned(),
+        Some((reads, 0, _)) if w + r <= n => format!(
+            "0 of {reads} reads missed a write before them. A read misses a write only where \
              that write is lost or overtaken, which takes faults or a latency that varies."
         ),
-        Some((reads, stale)) if reads > 0 => {
-            format!("{stale} of {reads} reads missed the write before them.")
-        }
-        _ => "No reads yet.".to_owned(),
+        Some((reads, 0, _)) => format!("0 of {reads} reads missed a write before them."),
+        Some((reads, stale, oldest_ms)) => format!(
+            "{stale} of {reads} reads missed a write before them, the worst by {}.",
+            text::ms_or_seconds(f64::from(oldest_ms) * 1e3)
+        ),
     };
+    if cluster.world().has_customers() || !cluster.params().on(MEASURE) {
+        says.push_str(" For the curve, turn on “Measure staleness”, without customers.");
+    }
     Series {
         title: "Staleness",
         caption: "The share of reads that missed a write, by how long after its acknowledgment they began.",

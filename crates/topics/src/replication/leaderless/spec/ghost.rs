@@ -42,6 +42,9 @@ pub struct Stale {
 impl Ghost {
     /// Takes a step in.
     pub fn observe(&mut self, seen: &Transition<'_, Leaderless>) {
+        if seen.world().has_customers() {
+            return self.observe_latest(seen).unwrap_or(());
+        }
         if let Choice::Command { id, .. } = seen.step().choice {
             self.open.insert(*id, (self.told.len(), self.replaced));
         }
@@ -77,6 +80,17 @@ impl Ghost {
             self.told.push(read);
             self.only_read.push(read);
         }
+    }
+
+    /// With customers the account judges the reads, and only the latest writes are kept here.
+    fn observe_latest(&mut self, seen: &Transition<'_, Leaderless>) -> Option<()> {
+        let Answered { is_write, record, .. } = seen.memory(seen.actor()?)?.answered?;
+        if is_write {
+            self.acknowledged = newer(self.acknowledged, record);
+        } else if is_older(self.latest_known(), record) {
+            self.only_read = Vec::from_iter(record);
+        }
+        Some(())
     }
 
     /// The write with the latest timestamp that any client knows of.

@@ -1,6 +1,7 @@
 //! What replication without a leader promises: invariants, liveness, assumptions, and facts.
 
 pub mod ghost;
+pub mod store;
 
 use super::meter::STEP_MS;
 use super::params::{BEHIND, Command, FRESH, MEASURE, N, PATIENCE, Quorums, R, REPAIR, STRICT, W};
@@ -10,6 +11,7 @@ use crate::common::quorum_register::reached;
 use crate::common::reach::why_no_quorum;
 use crate::common::sources::FIXED_SETTING;
 use crate::replication::spec::steady;
+use engine::sim::customers::{Leg, Visit};
 use engine::sim::{
     Acted, Assumption, Bindings, Choice, Cluster, Commands, Fact, Invariant, Liveness, NodeId,
     Observation, Outcome, Params, Step, World,
@@ -33,7 +35,10 @@ const LATER: u32 = 2;
 pub const INVARIANTS: &[Invariant<Leaderless>] = &[Invariant {
     name: FRESH,
     sentence: "A read returns no value that an acknowledged write had replaced before the read began.",
-    check: |cluster, ghost| ghost.fresh(cluster),
+    check: |cluster, ghost| match cluster.world().account_of_customers() {
+        Some(account) => account.check_fresh(),
+        None => ghost.fresh(cluster),
+    },
 }];
 
 pub const ASSUMPTIONS: &[Assumption] = &[
@@ -90,10 +95,14 @@ pub const LIVENESS: &[Liveness] = &[
 /// A node that takes a write has a clock that is past the timestamps of all writes that were
 /// acknowledged or read. Within one millisecond, the node's number decides.
 fn clock_is_ahead(world: &World, step: &Step<'_>) -> bool {
-    let Choice::Command { node, call, .. } = step.choice else { return true };
+    let node = match step.choice {
+        Choice::Command { node, call, .. } if Command::parse(call) != Ok(Command::Read) => node,
+        Choice::Customer(Visit { writes: Some(_), leg: Leg::Reaches(node), .. }) => node,
+        _ => return true,
+    };
     let latest = world.ghost::<Leaderless>().and_then(Ghost::latest_known);
     let now = (world.clock_us(*node) / 1_000, node.0, u32::MAX);
-    Command::parse(call) == Ok(Command::Read) || latest.is_none_or(|record| record.stamp < now)
+    latest.is_none_or(|record| record.stamp < now)
 }
 
 /// How many replicas it takes to serve both reads and writes.
@@ -117,7 +126,7 @@ fn why_behind(world: &World) -> Option<&'static str> {
 
     why_no_quorum(world, counted, needed(world.params(), world.nodes())).or_else(|| {
         // A write that fails gets no answer: its coordinator just forgets it.
-        let last = world.operations().last()?;
+        let last = world.operations().last().filter(|_| !world.has_customers())?;
         let memory = world.cluster::<Leaderless>().memory(last.node)?;
         let is_open = memory.requests.iter().any(|request| request.client == Some(last.id));
         let is_done = matches!(last.done, Some((_, Outcome::Done(_))));

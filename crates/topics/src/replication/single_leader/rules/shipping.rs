@@ -6,15 +6,19 @@ use crate::common::text::several;
 use crate::replication::single_leader::params::{
     CUT_BACK, FENCE, FLUSH, GIVE_UP, HEARTBEAT, WAIT, WRITES, wait_for,
 };
+use crate::replication::single_leader::spec::store::name;
 use crate::replication::single_leader::{
     Cx, Entry, Epoch, Leading, Message, NODES_MAX, Position, Stable, This, Timer, Volatile, at, end,
 };
+use engine::sim::pages::Pages;
 use engine::sim::{CommandId, NodeId, Outcome};
 
 /// How many writes a leader takes from its other clients.
 pub const STREAM_MAX: u32 = 1_000;
 /// How far apart the letters of two epochs are.
 const LETTERS_APART: u32 = 7;
+/// With customers, a follower that lacks more writes than this gets them only when it asks.
+const BACKLOG_MAX: Position = 128;
 const NOT_THE_LEADER: &str = "not the leader";
 
 /// The leader puts the write at the end of its log, on its own disk, and ships it. If it waits for nobody,
@@ -32,8 +36,12 @@ pub fn handle_write(
     cx.rule("take the write");
     let log = &mut node.stable.history.log;
     let waited = leading.acknowledged < end(log);
-    log.push(Entry { epoch: leading.epoch, value });
+    let entry = Entry { epoch: leading.epoch, value };
+    log.push(entry);
     let position = end(log);
+    if client.is_none() {
+        cx.own_request(own_number(leading.epoch, position), Some(name(entry, position)));
+    }
     node.stable.flushed = position;
     leading.clients.extend(client.map(|id| (position, id)));
     if !cx.on(WAIT) {
@@ -50,11 +58,24 @@ pub fn handle_write(
     acknowledge(node, cx);
 }
 
-/// Sends a follower everything that it is not known to have.
+/// The number under which the account knows a write of the leader's other clients.
+fn own_number(epoch: Epoch, position: Position) -> u32 {
+    (epoch << 20).wrapping_add(position)
+}
+
+/// Sends a follower everything that it is not known to have. Customers would make that grow without end
+/// while a follower is down, so one that is far behind only hears where the log ends.
 fn ship(node: &This<'_>, to: NodeId, cx: &mut Cx<'_>) {
     let Some(leading) = node.volatile.leading() else { return };
-    let after = leading.has.get(to.index()).copied().unwrap_or(0);
-    let entries = node.stable.history.log.iter().skip(after as usize).copied().collect();
+    let has = leading.has.get(to.index()).copied().unwrap_or(0);
+    let last = end(&node.stable.history.log);
+    let is_far_behind = cx.params().customers().is_some() && last > has + BACKLOG_MAX;
+    ship_after(node, to, if is_far_behind { last } else { has }, cx);
+}
+
+fn ship_after(node: &This<'_>, to: NodeId, after: Position, cx: &mut Cx<'_>) {
+    let Some(leading) = node.volatile.leading() else { return };
+    let entries = node.stable.history.log.iter_from(after as usize).copied().collect();
     cx.send(to, Message::Append { epoch: leading.epoch, after, entries });
 }
 
@@ -64,7 +85,7 @@ pub fn handle_append(
     from: NodeId,
     epoch: Epoch,
     after: Position,
-    entries: &[Entry],
+    entries: &Pages<Entry>,
     cx: &mut Cx<'_>,
 ) {
     if failover::is_outdated(node, from, epoch, cx) {
@@ -87,7 +108,7 @@ pub fn handle_append(
     if is_new {
         follow_log(stable, epoch, entries, cx);
     } else {
-        stable.history.log.extend(entries.iter().skip((has - after) as usize));
+        stable.history.log.extend(entries.iter_from((has - after) as usize).copied());
     }
     if cx.on(FLUSH) {
         stable.flushed = end(&stable.history.log);
@@ -97,15 +118,16 @@ pub fn handle_append(
 
 /// The first time that a node follows a leader, it cuts its own log back to the last write that both
 /// have, and takes the leader's from there on.
-pub fn follow_log(stable: &mut Stable, epoch: Epoch, leaders: &[Entry], cx: &mut Cx<'_>) {
+pub fn follow_log(stable: &mut Stable, epoch: Epoch, leaders: &Pages<Entry>, cx: &mut Cx<'_>) {
     let log = &mut stable.history.log;
     let shared = if cx.on(CUT_BACK) {
-        log.iter().zip(leaders).take_while(|(mine, theirs)| mine == theirs).count()
+        log.iter().zip(leaders.iter()).take_while(|(mine, theirs)| mine == theirs).count()
     } else {
         log.len()
     };
-    let dropped = log.split_off(shared);
-    log.extend(leaders.iter().skip(shared));
+    let dropped = Vec::from_iter(log.iter_from(shared).copied());
+    log.truncate(shared);
+    log.extend(leaders.iter_from(shared).copied());
     stable.history.followed = epoch;
     stable.flushed = stable.flushed.min(end(log));
     if !dropped.is_empty() {
@@ -149,7 +171,7 @@ pub fn handle_missing(
     if let Some(has) = leading.has.get_mut(from.index()) {
         *has = position;
     }
-    ship(node, from, cx);
+    ship_after(node, from, position, cx);
 }
 
 /// A write counts once enough followers have it. Then the client is told.
@@ -167,6 +189,11 @@ fn acknowledge(node: &mut This<'_>, cx: &mut Cx<'_>) {
         return;
     }
     cx.rule("count the copies");
+    if leading.streamed > 0 {
+        for position in leading.acknowledged + 1..=counts {
+            cx.own_answer(own_number(leading.epoch, position), position.into(), None);
+        }
+    }
     leading.acknowledged = counts;
     if let Some(entry) = at(log, counts) {
         cx.say(|| format!("{} is acknowledged now: its client is told.", entry.value));
@@ -235,6 +262,9 @@ pub fn send_heartbeat(node: &mut This<'_>, cx: &mut Cx<'_>) {
 
 /// Waits for the next write of the leader's other clients, if there are any.
 pub fn expect_others(cx: &mut Cx<'_>) {
+    if cx.params().customers().is_some() {
+        return;
+    }
     let rate = u64::from(cx.params().count(WRITES));
     if let Some(apart_us) = 1_000_000_u64.checked_div(rate) {
         cx.set_timer_between(Timer::Stream, apart_us / 2, apart_us * 3 / 2);

@@ -14,7 +14,9 @@ use super::{
 };
 use crate::common::roles;
 use crate::common::text::several;
+use engine::sim::customers::Store;
 use engine::sim::free_play::FreePlay;
+use engine::sim::pages::Pages;
 use engine::sim::scene::{Scene, Staging};
 use engine::sim::{
     Actor, Assumption, Cast, Cell, Cluster, Curve, Drawn, EventMark, Exhibit, Fact, Figure,
@@ -33,6 +35,7 @@ impl Observe for SingleLeader {
         Some(FreePlay::marked(free_play::consequence, free_play::next_work));
     const ASSUMPTIONS: &'static [Assumption] = spec::ASSUMPTIONS;
     const LIVENESS: &'static [Liveness] = spec::LIVENESS;
+    const STORE: Option<&'static Store> = Some(&spec::store::STORE);
     const FACTS: &'static [Fact<Self>] = facts::FACTS;
 
     fn observe(ghost: &mut Ghost, seen: &Transition<'_, Self>) {
@@ -118,18 +121,18 @@ impl Observe for SingleLeader {
         let reigns = roles::intervals(cluster.world(), trace, "Leadership", caption, |role| {
             role.tone != Tone::Follower
         });
-        vec![logs(cluster, ghost).into(), Exhibit::Series(lag(cluster)), Exhibit::Intervals(reigns)]
+        let logs = (!cluster.world().has_customers()).then(|| logs(cluster, ghost).into());
+        logs.into_iter()
+            .chain([Exhibit::Series(lag(cluster)), Exhibit::Intervals(reigns)])
+            .collect()
     }
 }
 
 /// "…CDEFGH".
-fn last_letters(log: &[Entry]) -> String {
+fn last_letters(log: &Pages<Entry>) -> String {
     let first = log.len().saturating_sub(LETTERS_MAX);
     let more = if first > 0 { "…" } else { "" };
-    match log.get(first..) {
-        Some([]) | None => "empty".to_owned(),
-        Some(last) => format!("{more}{}", text(last)),
-    }
+    format!("{more}{}", text(&log.iter_from(first).copied().collect()))
 }
 
 fn as_leader(view: NodeView, leading: &Leading, me: NodeId) -> NodeView {
@@ -182,9 +185,9 @@ fn logs(cluster: &Cluster<'_, SingleLeader>, ghost: &Ghost) -> Ledger {
                 }
             }
         });
-        let note = match disk.dropped.as_slice() {
-            [] => String::new(),
-            dropped => format!("dropped {}", last_letters(dropped)),
+        let note = match disk.dropped.is_empty() {
+            true => String::new(),
+            false => format!("dropped {}", last_letters(&disk.dropped)),
         };
         LedgerRow::node(node).note(note).cells(cells)
     };

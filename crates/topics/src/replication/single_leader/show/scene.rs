@@ -16,6 +16,7 @@ use crate::replication::single_leader::spec::ghost::{Ghost, latest_leader};
 use crate::replication::single_leader::{
     Entry, Epoch, History, Message, Position, SingleLeader, at, end,
 };
+use engine::sim::pages::Pages;
 use engine::sim::scene::{
     Board, Fill, Headline, Knob, Log, Look, Piece, Scene, Seat, Seats, Staging, Symbol, Table,
 };
@@ -215,7 +216,7 @@ impl Column {
         (self.entry.epoch, self.position)
     }
 
-    fn is_in(&self, log: &[Entry]) -> bool {
+    fn is_in(&self, log: &Pages<Entry>) -> bool {
         at(log, self.position) == Some(&self.entry)
     }
 
@@ -247,7 +248,7 @@ fn receipt(cluster: &Nodes<'_>, column: &Column) -> Piece {
 }
 
 /// The write in a node's log, or the gap where it would be.
-fn tile(cluster: &Nodes<'_>, node: NodeId, log: &[Entry], column: &Column) -> Piece {
+fn tile(cluster: &Nodes<'_>, node: NodeId, log: &Pages<Entry>, column: &Column) -> Piece {
     let piece = column.piece();
     let copies = || histories(cluster).filter(|(_, history)| column.is_in(&history.log)).count();
     match (column.is_in(log), column.fate) {

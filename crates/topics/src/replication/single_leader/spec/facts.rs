@@ -9,6 +9,7 @@ use crate::replication::single_leader::rules::failover::needed_to_take_over;
 use crate::replication::single_leader::{
     Entry, LETTERS_MAX, Leading, Position, SingleLeader, Volatile, at, text,
 };
+use engine::sim::pages::Pages;
 use engine::sim::{Acted, Bindings, Choice, Cluster, Fact, Flight, NodeId, Observation};
 
 pub type Seen<'a> = Observation<'a, SingleLeader>;
@@ -93,7 +94,8 @@ pub const FACTS: &[Fact<SingleLeader>] = &[
         "Node {node} drops what its new leader doesn't have: {writes}.",
         |seen| {
             let Acted { node, before, after } = seen.acted()?;
-            let dropped = after.stable.dropped.get(before.stable.dropped.len()..)?;
+            let dropped = after.stable.dropped.iter_from(before.stable.dropped.len());
+            let dropped = &Pages::from_iter(dropped.copied());
             let is_long = dropped.len() > LETTERS_MAX;
             let writes = if is_long { several(dropped.len(), "write") } else { text(dropped) };
             (!dropped.is_empty()).then(|| Bindings::node(node).with("writes", writes))
@@ -224,10 +226,10 @@ fn is_asked(seen: &Seen<'_>) -> bool {
 
 /// Two nodes with different writes at the same position, and the first such position.
 fn difference(cluster: &Cluster<'_, SingleLeader>) -> Option<(NodeId, NodeId, Position)> {
-    let logs = || cluster.ids().filter_map(|node| Some((node, &*cluster.disk(node)?.history.log)));
+    let logs = || cluster.ids().filter_map(|node| Some((node, &cluster.disk(node)?.history.log)));
     logs().find_map(|(node, log)| {
         logs().filter(|(other, _)| *other > node).find_map(|(other, others)| {
-            let at = log.iter().zip(others).position(|(mine, theirs)| mine != theirs)?;
+            let at = Some(log.shared_len(others)).filter(|at| *at < log.len().min(others.len()))?;
             Some((node, other, Position::try_from(at).ok()? + 1))
         })
     })

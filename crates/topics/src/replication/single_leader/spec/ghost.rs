@@ -2,7 +2,7 @@
 
 use crate::common::letter::Letter;
 use crate::replication::single_leader::{
-    Entry, Epoch, Position, SingleLeader, Stable, Volatile, at, end,
+    Entry, Epoch, Log, Position, SingleLeader, Stable, Volatile, at, end,
 };
 use engine::sim::sorted::SortedMap;
 use engine::sim::{Broken, Choice, Cluster, NodeId, Transition};
@@ -12,7 +12,7 @@ pub const KEPT: &str = "acknowledged-kept";
 /// Logs that share a write share everything before it.
 pub const MATCH: &str = "logs-match";
 
-/// Writes that count, by position and epoch.
+/// Writes that count, by position and epoch. With customers it stays empty, and the account has them.
 #[derive(Clone, PartialEq, Hash, Debug, Default)]
 pub struct Ghost {
     acknowledged: SortedMap<(Position, Epoch), Acknowledged>,
@@ -29,7 +29,7 @@ pub struct Acknowledged {
 impl Ghost {
     /// Takes a step in.
     pub fn observe(&mut self, seen: &Transition<'_, SingleLeader>) {
-        let Some(node) = seen.actor() else { return };
+        let Some(node) = seen.actor().filter(|_| !seen.world().has_customers()) else { return };
         let Some(Stable { history, .. }) = seen.disk(node) else { return };
         if let Some(last) = history.log.last().filter(|_| is_read(seen.step().choice)) {
             self.read.insert((end(&history.log), last.epoch), last.value);
@@ -56,17 +56,14 @@ impl Ghost {
     }
 
     /// The acknowledged writes that a log lacks.
-    pub fn missing_in(
-        &self,
-        log: &[Entry],
-    ) -> impl Iterator<Item = (Position, Epoch, Acknowledged)> {
+    pub fn missing_in(&self, log: &Log) -> impl Iterator<Item = (Position, Epoch, Acknowledged)> {
         self.acknowledged().filter(move |&(position, epoch, Acknowledged { value })| {
             at(log, position) != Some(&Entry { epoch, value })
         })
     }
 
     /// A write that some read has returned, and that a log lacks.
-    pub fn read_but_missing_in(&self, log: &[Entry]) -> Option<Letter> {
+    pub fn read_but_missing_in(&self, log: &Log) -> Option<Letter> {
         let mut read = self.read.iter().rev();
         let lacks = |(position, epoch), value| at(log, position) != Some(&Entry { epoch, value });
         read.find(|(key, value)| lacks(**key, **value)).map(|(_, value)| *value)
@@ -96,22 +93,20 @@ pub fn is_read(choice: &Choice) -> bool {
 /// Nodes that think they lead, with their epochs and logs.
 fn leaders<'a>(
     cluster: &Cluster<'a, SingleLeader>,
-) -> impl Iterator<Item = (NodeId, Epoch, &'a [Entry])> {
-    cluster.up().filter_map(|(node, disk, memory)| {
-        Some((node, memory.leading()?.epoch, &*disk.history.log))
-    })
+) -> impl Iterator<Item = (NodeId, Epoch, &'a Log)> {
+    cluster
+        .up()
+        .filter_map(|(node, disk, memory)| Some((node, memory.leading()?.epoch, &disk.history.log)))
 }
 
 /// The latest leader, with its epoch and log.
-pub fn latest_leader<'a>(
-    cluster: &Cluster<'a, SingleLeader>,
-) -> Option<(NodeId, Epoch, &'a [Entry])> {
+pub fn latest_leader<'a>(cluster: &Cluster<'a, SingleLeader>) -> Option<(NodeId, Epoch, &'a Log)> {
     leaders(cluster).max_by_key(|(_, epoch, _)| *epoch)
 }
 
 /// Where two logs have the same write, they are the same up to there.
 pub fn logs_match(cluster: &Cluster<'_, SingleLeader>) -> Result<(), Broken> {
-    let logs = || cluster.ids().filter_map(|node| Some((node, &*cluster.disk(node)?.history.log)));
+    let logs = || cluster.ids().filter_map(|node| Some((node, &cluster.disk(node)?.history.log)));
     for (one, log) in logs() {
         for (other, others) in logs().filter(|(other, _)| *other > one) {
             if let Some(position) = fork(log, others) {
@@ -126,9 +121,10 @@ pub fn logs_match(cluster: &Cluster<'_, SingleLeader>) -> Result<(), Broken> {
 }
 
 /// The last position at which two logs differ, though they have the same write after it.
-fn fork(one: &[Entry], other: &[Entry]) -> Option<Position> {
+fn fork(one: &Log, other: &Log) -> Option<Position> {
     let last = end(one).min(end(other));
+    let prefix = Position::try_from(one.shared_len(other)).ok()?;
     let same = |position: &Position| at(one, *position) == at(other, *position);
-    let shared = (1..=last).rev().find(same)?;
+    let shared = (prefix + 1..=last).rev().find(same)?;
     (1..shared).rev().find(|position| !same(position))
 }

@@ -2,6 +2,7 @@
 
 pub mod facts;
 pub mod ghost;
+pub mod store;
 
 use super::params::{HEARTBEAT, PATIENCE, RESIGN, WAIT, WAIT_FOR, wait_for};
 use super::rules::failover::needed_to_take_over;
@@ -25,7 +26,10 @@ pub const INVARIANTS: &[Invariant<SingleLeader>] = &[
     Invariant {
         name: KEPT,
         sentence: "An acknowledged write is in the log of every later leader.",
-        check: |cluster, ghost| ghost.kept(cluster),
+        check: |cluster, ghost| match cluster.world().account_of_customers() {
+            Some(account) => account.check_kept(),
+            None => ghost.kept(cluster),
+        },
     },
     Invariant {
         name: MATCH,

@@ -1,0 +1,192 @@
+//! Regions and customers: setting them, a fault that repairs itself, and going to a request.
+
+use super::free_play::is_request;
+use crate::controller::open_run::OpenRun;
+use crate::controller::player::Trigger;
+use crate::controller::same_moves::is_setup;
+use crate::controller::setup::NOTE;
+use crate::controller::{Controller, Done, error_text};
+use crate::customers::regions::{nodes_for, repair_of};
+use engine::sim::account::Grade;
+use engine::sim::customers::{Leg, Visit};
+use engine::sim::timeline::Entry;
+use engine::sim::tuning::{Changed, Settings};
+use engine::sim::{Choice, Customers, Intervention, Position, Regions, capital};
+use lessons::views::Views;
+use scenario::customers::visit_in_words;
+use scenario::{Bookmark, Scenario};
+use std::rc::Rc;
+
+const NOT_NOW: &str = "Regions and customers belong to free play. Leave this task first.";
+const NO_SUCH_SIZE: &str = "This algorithm can't run with that many nodes.";
+
+impl Controller {
+    /// Whether the page offers to replay the reader's faults with customers.
+    pub fn offers_customers(&self) -> bool {
+        let scenario = &self.session.run.scenario;
+        let is_store = scenario.entry().is_ok_and(|entry| entry.algorithm.store().is_some());
+        is_store
+            && scenario.params.customers().is_none()
+            && !self.views.is_sandbox
+            && self.is_free_play()
+            && self.session.comparison.difference().is_none()
+            && !self.session.own_faults_us().is_empty()
+    }
+
+    pub(crate) fn set_customers(&mut self, customers: Option<Customers>) -> Done {
+        let mut setup = self.session.run.own_setup();
+        let is_turned_on = customers.is_some() && setup.params.customers().is_none();
+        setup.params.set_customers(customers);
+        self.set_places(setup)?;
+        // The reader has asked to see them ask.
+        if is_turned_on && self.session.open_tool().is_none() {
+            self.session.player.unpause();
+            match self.session.run.replay {
+                Some(_) => self.session.player.start_once_open(),
+                None => self.session.player.start(Trigger::Play),
+            }
+        }
+        Ok(())
+    }
+
+    pub(crate) fn set_regions(&mut self, regions: Option<Regions>) -> Done {
+        let mut setup = self.session.run.own_setup();
+        let nodes = match &regions {
+            Some(regions) => nodes_for(&regions.sizes(), &setup).ok_or(NO_SUCH_SIZE)?,
+            None => setup.nodes,
+        };
+        if nodes != setup.nodes {
+            let mut fitted = Settings::new(nodes, setup.params);
+            (self.session.run.timeline.borrow().setup().algorithm.tuning().fit)(
+                &mut fitted,
+                Changed::Size,
+            )?;
+            // The conditions of single links name nodes that may be gone.
+            setup = Scenario {
+                nodes: fitted.nodes,
+                params: fitted.params,
+                journal: Vec::new(),
+                ..setup
+            };
+        }
+        setup.params.set_regions(regions);
+        self.set_places(setup)
+    }
+
+    /// Starts again with other regions or customers. The reader's moves stay if they hit the same nodes.
+    fn set_places(&mut self, setup: Scenario) -> Done {
+        self.session.run.revert_controls();
+        if !self.has_free_setup() {
+            return Err(NOT_NOW.to_owned());
+        }
+        setup.validate().map_err(|why| why.to_string())?;
+
+        let old = &self.session.run;
+        let sizes =
+            |scenario: &Scenario| (scenario.nodes, scenario.params.regions().map(Regions::sizes));
+        let was_playing = self.session.player.is_playing();
+        if sizes(&setup) == sizes(&old.scenario) && old.has_moves_to_replay() {
+            self.replay_with(old.with_places_of(&setup)?)?;
+        } else {
+            self.restart_with(old.with_setup(setup)?)?;
+        }
+        if was_playing && self.session.run.replay.is_none() {
+            self.session.player.start(Trigger::Play);
+        }
+        Ok(())
+    }
+
+    /// Causes faults now, and puts their repairs into the run's script.
+    pub(crate) fn cause_for(&mut self, faults: Vec<Intervention>, for_us: u64) -> Done {
+        let repairs = Vec::from_iter(faults.iter().filter_map(repair_of));
+        let done_before = self.session.run.timeline.borrow().journal().len();
+        self.intervene(faults)?;
+        if self.session.run.timeline.borrow().journal().len() == done_before {
+            return Ok(());
+        }
+
+        let at = Position { time_us: self.session.run.now_us() + for_us, after: 0 };
+        let added = self.session.run.change(|timeline| {
+            let mut script = timeline.script().to_vec();
+            let place = script.partition_point(|entry| entry.at <= at);
+            script.splice(place..place, repairs.into_iter().map(|what| Entry { at, what }));
+            timeline.forget_script();
+            timeline.schedule(script)
+        });
+        added.map_err(error_text)?;
+        match self.session.comparison.difference() {
+            Some(difference) => self.session.comparison.begin(&self.session.run, difference),
+            None => Ok(()),
+        }
+    }
+
+    /// Goes to the end of a request, and says what it got.
+    pub(crate) fn seek_request(&mut self, step: u64) -> Done {
+        let timeline = self.session.run.timeline.borrow();
+        let mut cells =
+            timeline.final_account().into_iter().flat_map(|all| all.strip().rows.iter().flatten());
+        let is_wrong = cells.any(|cell| {
+            cell.worst.is_some_and(|(grade, at)| (grade, at.step) == (Grade::Wrong, step))
+        });
+        drop(cells);
+        drop(timeline);
+
+        self.seek(|timeline| timeline.seek_step(step + 1))?;
+        self.session.player.pause();
+        let timeline = self.session.run.timeline.borrow();
+        if let Some(Choice::Customer(visit @ Visit { leg: Leg::Ends(ending), .. })) =
+            timeline.record().trace.last().and_then(|event| event.choice())
+        {
+            let loss =
+                if is_wrong && ending.is_write { " The store goes on without it." } else { "" };
+            let words = capital(&visit_in_words(*visit, timeline.clock().world()));
+            self.notice = Some(format!("{words}.{loss}"));
+        }
+        Ok(())
+    }
+}
+
+impl OpenRun {
+    /// The run as a page gives it. In the sandbox, a store has customers in place of a script.
+    pub(crate) fn for_page(self, views: &Views) -> Result<Self, String> {
+        let given = &*self.scenario;
+        let entry = given.entry().map_err(|why| why.to_string())?;
+        if !views.is_sandbox || entry.algorithm.store().is_none() {
+            return Ok(self);
+        }
+
+        let mut scenario = Scenario {
+            params: given.opening_params(),
+            moment: Bookmark::default(),
+            ..given.clone()
+        };
+        scenario.params.set_customers(scenario.params.customers().or(Some(Customers::default())));
+        scenario
+            .journal
+            .retain(|entry| is_setup(entry) && matches!(entry.what, Intervention::Network { .. }));
+        let mut run = OpenRun { source: self.source, ..Self::new(scenario, "", entry.summary)? };
+        run.source.base = Some(Rc::clone(&run.scenario));
+        Ok(run)
+    }
+
+    /// This run with the regions and customers of another setup, at the same moment. It keeps the
+    /// reader's moves, but no requests: with customers on or off, those may find nobody to take them.
+    fn with_places_of(&self, setup: &Scenario) -> Result<Self, String> {
+        let mut other = (*self.scenario).clone();
+        other.params.set_regions(setup.params.regions().cloned());
+        other.params.set_customers(setup.params.customers());
+        let clean = Self::scripted(&self.as_given(), &other);
+
+        let timeline = self.timeline.borrow();
+        let is_switched =
+            setup.params.customers().is_some() != self.scenario.params.customers().is_some();
+        other.journal.clone_from(&timeline.branch().journal);
+        other.journal.retain(|entry| !(is_switched && is_request(&entry.what)));
+        other.moment = Bookmark { at: timeline.at(), fingerprint: None };
+        Ok(OpenRun {
+            scenario: Rc::new(clean),
+            source: self.source.after_new_setup(),
+            ..Self::new(other, "", NOTE)?
+        })
+    }
+}

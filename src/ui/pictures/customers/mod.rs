@@ -1,0 +1,83 @@
+//! What is drawn only for a run with regions or customers. It loads on first use.
+
+mod boxes;
+pub mod marks;
+mod menus;
+mod strip;
+
+use crate::ui::widgets::on_demand::{Loaded, OnDemand};
+use presenter::action::{Action, PointerTool};
+use presenter::controller::Controller;
+use presenter::run::Run;
+use presenter::stage::arrangement::Arrangement;
+use std::cell::Cell;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// The entry points of this part.
+pub struct Table {
+    boxes: fn(&Run, &Arrangement) -> Html,
+    menus: fn(menus::MenusProps) -> Html,
+    strip: fn(strip::StripProps) -> Html,
+}
+
+/// For the split point, and for programs that are not split.
+pub static TABLE: Table = Table {
+    boxes: boxes::view,
+    menus: |props| html! { <menus::Menus ..props/> },
+    strip: |props| html! { <strip::Strip ..props/> },
+};
+
+thread_local! {
+    /// Where [`TABLE`] is.
+    pub static CUSTOMERS: Cell<OnDemand<Table>> = const { Cell::new(OnDemand::Unknown) };
+}
+
+fn once_loaded(class: &'static str, view: impl Fn(&'static Table) -> Html + 'static) -> Html {
+    html! { <Loaded<Table> {class} part={&CUSTOMERS} view={Callback::from(view)}/> }
+}
+
+/// The boxes that the nodes stand in, with their names and customers, as a layer of the stage.
+pub fn boxes(run: &Run, arranged: &Rc<Arrangement>) -> Html {
+    if arranged.boxes.is_empty() {
+        return Html::default();
+    }
+    let run = run.clone();
+    let arranged = Rc::clone(arranged);
+    once_loaded("sr-only", move |table| (table.boxes)(&run, &arranged))
+}
+
+/// The regions' buttons and menus, which lie over the stage.
+pub fn menus(
+    run: &Run,
+    arranged: &Rc<Arrangement>,
+    tool: PointerTool,
+    act: &Callback<Action>,
+) -> Html {
+    if arranged.boxes.is_empty()
+        || run.scenario.params.regions().is_none()
+        || run.trimming.is_some()
+    {
+        return Html::default();
+    }
+    let props = menus::MenusProps {
+        run: run.at_step(),
+        arranged: Rc::clone(arranged),
+        tool,
+        act: act.clone(),
+    };
+    once_loaded("sr-only", move |table| (table.menus)(props.clone()))
+}
+
+/// The strip of what the customers got, under the picture.
+pub fn strip(state: &Controller, act: &Callback<Action>) -> Html {
+    if !state.session().has_customers() {
+        return Html::default();
+    }
+    let props = strip::StripProps {
+        run: state.session().run.handle(),
+        span_us: state.strip_span_us(),
+        act: act.clone(),
+    };
+    once_loaded("served", move |table| (table.strip)(props.clone()))
+}

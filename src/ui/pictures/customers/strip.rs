@@ -1,0 +1,117 @@
+//! The strip under the picture: a row of marks for each place, and a sentence of totals.
+
+use super::marks::{row, sample};
+use crate::sim::account::Cell;
+use crate::sim::capital;
+use crate::ui::browser::measure::SizeWatch;
+use crate::ui::browser::page;
+use crate::ui::widgets::svg::px;
+use presenter::action::Action;
+use presenter::customers::{marks, words};
+use presenter::run::Run;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement};
+use yew::prelude::*;
+
+/// How far the scrubber's thumb stays from the ends of its track, in CSS pixels.
+const THUMB: f64 = 7.0;
+/// A scrubber that is shorter than this share of the strip would leave the marks too little room.
+const TRACK_SHARE_MIN: f64 = 0.4;
+/// The scrubber is measured again after so much of the run, in microseconds. Each time costs a layout.
+const MEASURE_US: u64 = 500_000;
+
+#[derive(Properties, PartialEq, Clone)]
+pub struct StripProps {
+    pub run: Run,
+    /// The time that the scrubber spans, from 0 on, in virtual microseconds.
+    pub span_us: u64,
+    pub act: Callback<Action>,
+}
+
+#[component]
+pub fn Strip(StripProps { run, span_us, act }: &StripProps) -> Html {
+    let root = use_node_ref();
+    let timeline = run.timeline();
+    let world = timeline.clock().world();
+    let moves = timeline.branch().journal.len();
+    use_effect_with((root.clone(), world.now_us() / MEASURE_US, moves), |(root, ..)| {
+        _ = align(root)
+    });
+    use_effect_with(root.clone(), |root| {
+        let root = root.clone();
+        let watch = root
+            .cast()
+            .and_then(|element| SizeWatch::new(element, Callback::from(move |_| _ = align(&root))));
+        move || drop(watch)
+    });
+    let Some((all, so_far)) = timeline.final_account().zip(world.account()) else {
+        return Html::default();
+    };
+
+    let rows = marks::rows(all.strip(), 0, *span_us);
+    let needle = world.now_us() as f64 / *span_us as f64;
+    let line = |class: &'static str, name: String, cells: Vec<Cell>| {
+        let drawn = row(&cells, Some(needle));
+        let label = format!("{name}: go to a request");
+        html! {
+            <div {class}>
+                <span>{ name }</span>
+                <button type="button" aria-label={label} onclick={on_press(cells, world.steps(), act)}>{ drawn }</button>
+            </div>
+        }
+    };
+    let merged = line("served-row served-all", "All places".to_owned(), marks::merged(&rows));
+    let count = rows.len();
+    let each = world.places().into_iter().zip(rows).map(|(place, cells)| {
+        let name =
+            if world.params().regions().is_some() { place.name } else { capital(&place.name) };
+        line("served-row", name, cells)
+    });
+
+    let (lead, clauses) = words::totals(so_far.totals());
+    let last = clauses.len().saturating_sub(1);
+    let clauses = clauses.into_iter().enumerate().map(|(index, (grade, words))| {
+        html! { <>{ " " }<span>{ sample(grade) }{ words }{ if index == last { "." } else { "," } }</span></> }
+    });
+    html! {
+        <div class="served" role="group" aria-label="What the customers got" data-many={(count > 3).then_some("")} ref={root}>
+            { merged }
+            { for each }
+            <p class="served-totals num">{ lead }{ for clauses }</p>
+        </div>
+    }
+}
+
+/// A pointer goes to the request under it, and a key to the next change in the row.
+fn on_press(cells: Vec<Cell>, steps: u64, act: &Callback<Action>) -> Callback<MouseEvent> {
+    let step = move |event: &MouseEvent| {
+        if event.detail() == 0 {
+            return marks::next_change(&cells, steps);
+        }
+        let button = event.target_dyn_into::<Element>()?.closest("button").ok()??;
+        let bounds = button.get_bounding_client_rect();
+        marks::pressed(&cells, (f64::from(event.client_x()) - bounds.left()) / bounds.width())
+    };
+    let act = act.clone();
+    Callback::from(move |event| {
+        step(&event).into_iter().for_each(|step| act.emit(Action::SeekRequest(step)))
+    })
+}
+
+/// Puts the rows right above the scrubber's track. Without a track in sight, they stay where they are.
+fn align(root: &NodeRef) -> Option<()> {
+    let strip = root.cast::<Element>()?;
+    let own = strip.get_bounding_client_rect();
+    let track =
+        page::all("#transport .scrub > .range").into_iter().next()?.get_bounding_client_rect();
+    let is_under = track.left() >= own.left() && track.right() <= own.right();
+    if !is_under || track.width() < TRACK_SHARE_MIN * own.width() {
+        return None;
+    }
+
+    let style = strip.dyn_ref::<HtmlElement>()?.style();
+    let left = track.left() + THUMB - own.left();
+    let right = own.right() - track.right() + THUMB;
+    style.set_property("--before", &format!("{}px", px(left))).ok()?;
+    style.set_property("--after", &format!("{}px", px(right))).ok()
+}
