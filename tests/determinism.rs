@@ -55,6 +55,15 @@ fn runs_with_random_faults_end_at_the_fingerprints_written_down() {
 }
 
 #[test]
+fn customers_get_what_is_written_down() {
+    const HEADER: &str = "# store, seed, [answered, failed, stale, lost], fingerprint of events. tests/determinism.rs says how to rewrite them.\n";
+    let lines = runs::lines_with_customers();
+    if !rewrite("customers.txt", HEADER, std::slice::from_ref(&lines)) {
+        assert_eq!(lines, runs::golden_with_customers(), "links with customers would change too");
+    }
+}
+
+#[test]
 fn runs_of_different_seeds_and_algorithms_end_at_different_fingerprints() {
     let mut fingerprints: Vec<&str> =
         runs::golden().filter_map(|line| line.rsplit(' ').next()).collect();

@@ -57,6 +57,11 @@ async fn runs_with_random_faults_end_as_they_do_natively() {
 }
 
 #[wasm_bindgen_test]
+fn customers_get_what_they_do_natively() {
+    assert_eq!(runs::lines_with_customers(), runs::golden_with_customers());
+}
+
+#[wasm_bindgen_test]
 #[ignore = "slow: thousands of runs, unoptimized"]
 async fn runs_of_the_other_seeds_end_as_they_do_natively() {
     assert_ends_as_natively(FIRST_SEEDS..runs::SEEDS).await;

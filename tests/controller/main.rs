@@ -19,6 +19,7 @@ mod coaching;
 mod comparing;
 mod copies;
 mod corrections;
+mod customers;
 mod decisions;
 mod demos;
 mod designs;

@@ -21,6 +21,7 @@ mod parallel;
 mod practice;
 mod presets;
 mod puzzles;
+mod reviews;
 mod stories;
 mod thread;
 mod worked_runs;

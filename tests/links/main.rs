@@ -9,6 +9,7 @@
 
 mod challenges;
 mod comparisons;
+mod customers;
 mod events;
 mod extras;
 mod origins;

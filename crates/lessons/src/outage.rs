@@ -1,7 +1,7 @@
 //! Real failures that a reader replays and prevents. An outage is a lesson of a fixed shape
 //! (`docs/outages.md`), whose tour also holds the replays of its fixes.
 
-use crate::path::{self, DIVES, Stop, stop};
+use crate::path::{Stop, stop};
 use serde::{Deserialize, Serialize};
 
 /// The folder of the outages, in `lessons/` and on the site.
@@ -24,11 +24,6 @@ impl Outage {
     /// Its folder's own name: `aws-2025`.
     pub fn name(&self) -> &'static str {
         self.stop.slug.trim_start_matches(FOLDER)
-    }
-
-    /// Whether no lesson and no deep dive has its algorithms.
-    pub fn has_own_topic(&self) -> bool {
-        path::lessons().chain(DIVES).all(|stop| stop.number != self.stop.number)
     }
 }
 

@@ -24,6 +24,11 @@ impl Stop {
             None => self.title.to_owned(),
         }
     }
+
+    /// Whether no earlier page has its algorithms.
+    pub fn has_own_topic(&self) -> bool {
+        with_topics().find(|stop| stop.number == self.number) == Some(self)
+    }
 }
 
 /// One part of the path.
@@ -157,6 +162,12 @@ pub static DIVES: &[Stop] = &[
         "How does a replicated log become a store that never returns an old value?",
     ),
     stop(
+        105,
+        "08-leader-election/a-region-goes-dark",
+        "A region goes dark",
+        "What do customers get when the leader’s region is cut off?",
+    ),
+    stop(
         106,
         "05-consistent-hashing/chord",
         "Chord",
@@ -208,8 +219,11 @@ pub fn sandbox(slug: &str) -> String {
 
 /// For each topic, the page whose folder has its rules.
 pub fn owners() -> impl Iterator<Item = &'static Stop> {
-    let outages = OUTAGES.iter().filter(|outage| outage.has_own_topic());
-    lessons().chain([&FALLACIES]).chain(DIVES).chain(outages.map(|outage| &outage.stop))
+    with_topics().filter(|stop| stop.has_own_topic())
+}
+
+fn with_topics() -> impl Iterator<Item = &'static Stop> {
+    lessons().chain([&FALLACIES]).chain(DIVES).chain(OUTAGES.iter().map(|outage| &outage.stop))
 }
 
 /// The part that a lesson of the path belongs to, numbered from 1, and the lesson.

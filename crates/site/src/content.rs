@@ -5,6 +5,7 @@ use crate::pages::glossary::Glossary;
 use crate::pages::page::Page;
 use crate::pages::puzzles::{self, Puzzles};
 use crate::pages::{capstone, fallacies, home, lesson, outages, pseudocode, review, sandbox};
+use faultline::lessons::path;
 use faultline::lessons::source::shape::Shape;
 use faultline::lessons::source::views::read_views;
 use faultline::lessons::source::{self, Lesson};
@@ -141,11 +142,13 @@ impl Content {
                 Html::default(),
                 lessons,
             )?);
-            pages.push(sandbox::page(text, &dive.views, shelves)?);
+            if has_own_topic(text) {
+                pages.push(sandbox::page(text, &dive.views, shelves)?);
+            }
             pages.extend(pseudocode::rust_page(text, &dive.shape));
         } else if let Some(read) = self.outages.iter().find(|read| read.lesson.data.slug == *slug) {
             pages.push(outages::page(root, read, lessons)?);
-            if read.outage.has_own_topic() {
+            if has_own_topic(text) {
                 pages.push(sandbox::page(text, &read.views, shelves)?);
             }
         } else if let Some((_, shape)) = self.capstone.iter().find(|(it, _)| it.data.slug == *slug)
@@ -162,12 +165,12 @@ impl Content {
 
     /// The texts that have algorithms of their own.
     fn in_sandbox(&self) -> impl Iterator<Item = &Lesson> + Clone {
-        let with_topic = self.outages.iter().filter(|read| read.outage.has_own_topic());
         self.lessons
             .values()
             .chain(&self.fallacies)
             .chain(self.dives.iter().map(|dive| &dive.lesson))
-            .chain(with_topic.map(|read| &read.lesson))
+            .chain(self.outages.iter().map(|read| &read.lesson))
+            .filter(|text| has_own_topic(text))
     }
 
     /// The pages that list or quote many lessons.
@@ -188,6 +191,10 @@ impl Content {
             review::page(&self.lessons, &self.shapes),
         ])
     }
+}
+
+fn has_own_topic(text: &Lesson) -> bool {
+    path::owners().any(|stop| stop.slug == text.data.slug)
 }
 
 /// The folders of the deep dives and the outages, or `only` those.

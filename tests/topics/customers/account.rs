@@ -146,8 +146,11 @@ fn a_write_is_lost_to_an_older_one_but_not_to_a_later_one() {
 
 #[test]
 fn a_crash_alone_loses_no_write_that_is_on_a_disk() {
-    let once =
-        run("leaderless").set("w", 1).at(50, partition(&[0, 1, 1])).at(100, ask(0, "write A"));
+    let once = run("leaderless")
+        .nodes(3)
+        .set("w", 1)
+        .at(50, partition(&[0, 1, 1]))
+        .at(100, ask(0, "write A"));
     let mut played = once.at(1_000, crash(0)).play_s(2);
     assert_eq!(account(&played).totals().lost, 0);
     played.now(wipe(0));

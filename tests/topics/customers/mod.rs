@@ -240,8 +240,8 @@ fn customers_show_what_a_rule_protects() {
         (run("chain").without(&["complete"]), "reads-go-forward"),
         (review_cluster().set("reads", "memory").at(5_000, partition(&EAST_APART)), "linearizable"),
     ];
-    for (case, invariant) in cases {
-        case.customers(60, 70).play_s(15).breaks(&[invariant]);
+    for (index, (case, invariant)) in cases.into_iter().enumerate() {
+        assert_eq!(case.customers(60, 70).play_s(15).broken(), [invariant], "case {index}");
     }
 }
 

@@ -19,7 +19,7 @@ use super::rules::printed;
 use super::script::{self, Script, exhibit};
 use super::search;
 use super::shape::{Claim, DIVE, Place, SECOND_HALF, Shape};
-use super::{frame, preset, section_run, transcript};
+use super::{frame, preset, review, section_run, transcript};
 use crate::coaching::Coaching;
 use crate::demo::Demo;
 use crate::frame::Frame;
@@ -99,6 +99,7 @@ impl<'a> Writer<'a> {
             Item::Run { name, offset, parts } => section_run::read(self, name, *offset, parts),
             Item::Algorithm { name, offset, parts } => preset::read(self, name, *offset, parts),
             Item::Rules { name, offset, parts } => printed::read(self, name, *offset, parts),
+            Item::Review { name, offset, parts } => review::read(self, name, *offset, parts),
             Item::Architecture { name, offset, parts } => {
                 architecture::read(self, name, *offset, parts)
             }

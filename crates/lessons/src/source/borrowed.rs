@@ -1,4 +1,4 @@
-//! The scenarios of a page that has no algorithms of its own. Each is in a folder of `scenarios/`
+//! The scenarios of a page that run other pages' algorithms. Each is in a folder of `scenarios/`
 //! that is named for the lesson or the deep dive whose algorithms it runs.
 
 use super::mistake::{self, Mistake, Mistakes, unknown};
@@ -48,7 +48,7 @@ pub(super) fn sandbox(topic: u8) -> String {
 }
 
 fn lenders() -> impl Iterator<Item = &'static Stop> {
-    path::lessons().chain(path::DIVES)
+    path::lessons().chain(path::DIVES).filter(|stop| stop.has_own_topic())
 }
 
 /// A deep dive's folder is inside its lesson's, and goes by its own name.

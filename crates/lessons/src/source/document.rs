@@ -75,6 +75,8 @@ const ALGORITHM: &str = "algorithm";
 const RULES: &str = "rules";
 /// The word that begins a real product's transcript.
 const TRANSCRIPT: &str = "transcript";
+/// The word that begins the table of a review.
+const REVIEW: &str = "review";
 /// The word that begins a step of a growing architecture picture.
 const ARCHITECTURE: &str = "architecture";
 
@@ -83,8 +85,19 @@ const STORY: &str = "story";
 const FIX: &str = "fix";
 
 /// The words of the blocks that have no [`Kind`].
-const OTHERS: [&str; 10] =
-    [PICTURE, PUZZLE, EXERCISE, STORY, FIX, RUN, ALGORITHM, RULES, TRANSCRIPT, ARCHITECTURE];
+const OTHERS: [&str; 11] = [
+    PICTURE,
+    PUZZLE,
+    EXERCISE,
+    STORY,
+    FIX,
+    RUN,
+    ALGORITHM,
+    RULES,
+    TRANSCRIPT,
+    REVIEW,
+    ARCHITECTURE,
+];
 
 /// A piece, or a block that has a reader of its own.
 pub(super) enum Item<'a> {
@@ -96,6 +109,7 @@ pub(super) enum Item<'a> {
     Algorithm { name: &'a str, offset: usize, parts: Vec<Part<'a>> },
     Rules { name: &'a str, offset: usize, parts: Vec<Part<'a>> },
     Transcript { name: &'a str, offset: usize, parts: Vec<Part<'a>> },
+    Review { name: &'a str, offset: usize, parts: Vec<Part<'a>> },
     Architecture { name: &'a str, offset: usize, parts: Vec<Part<'a>> },
     Story { offset: usize, parts: Vec<Part<'a>> },
     Fix { name: &'a str, offset: usize, parts: Vec<Part<'a>> },
@@ -165,6 +179,7 @@ pub(super) fn body<'a>(
                 ALGORITHM => Item::Algorithm { name, offset, parts },
                 RULES => Item::Rules { name, offset, parts },
                 TRANSCRIPT => Item::Transcript { name, offset, parts },
+                REVIEW => Item::Review { name, offset, parts },
                 ARCHITECTURE => Item::Architecture { name, offset, parts },
                 STORY => Item::Story { offset, parts },
                 _ => Item::Fix { name, offset, parts },

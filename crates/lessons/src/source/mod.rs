@@ -33,6 +33,7 @@ pub mod outage;
 pub mod picture;
 mod preset;
 pub mod puzzle;
+pub mod review;
 pub mod rules;
 pub mod script;
 mod search;

@@ -89,6 +89,8 @@ pub struct Shape {
     pub listings: Vec<Printed>,
     /// The lines of its transcripts, as plain text, each with its index among [`Lesson::blocks`].
     pub transcripts: Vec<(usize, String)>,
+    /// The reviews whose tables it has.
+    pub reviews: Vec<super::review::Stated>,
     /// The demonstrations whose reader chooses first, by their ids.
     pub tradeoffs: BTreeMap<String, Tradeoff>,
     /// Addresses that it no longer has, each with its successor.

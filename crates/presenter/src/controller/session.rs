@@ -75,6 +75,7 @@ pub struct Session {
 pub(super) struct OnceOpen {
     pub searches: bool,
     pub compares: Option<Difference>,
+    pub reviews: Option<Difference>,
     pub plays_until_us: Option<u64>,
     pub shows_origin: bool,
     pub resumes: Option<Box<KeptRun>>,

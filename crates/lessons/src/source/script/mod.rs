@@ -5,12 +5,13 @@
 //! third arming of a timer. So a script becomes a [`Scenario`] by being played: each step is looked
 //! up in the world as it is at that moment.
 //!
-//! - [`read`]: from TOML to a [`Script`], with the help of `action`, `settings`, and `targets`.
+//! - [`read`]: from TOML to a [`Script`], with the help of `action`, `places`, `settings`, and `targets`.
 //! - `play`: from a script to a scenario.
 //! - `write`: what was done to a run, as the action of a step.
 
 mod action;
 mod names;
+mod places;
 mod play;
 mod read;
 mod settings;

@@ -1,7 +1,7 @@
 //! From TOML to a script, with a complaint for everything that means nothing.
 
 use super::settings::{changes, params};
-use super::{Action, Played, Script, Step, action, names};
+use super::{Action, Played, Script, Step, action, names, places};
 use crate::source::fields::{Fields, Value};
 use crate::source::mistake::{Mistake, Mistakes, Source, unknown};
 use engine::sim::{DisplayNames, Params};
@@ -144,6 +144,14 @@ impl<'a> Reader<'a> {
                 script.params.set(index, value);
             }
         }
+        if let Some(table) = fields.table("regions", "[regions]")? {
+            script.params.set_regions(Some(places::regions(table, self.mistakes)?));
+        }
+        if let Some(table) = fields.table("customers", "[customers]")? {
+            script.params.set_customers(Some(places::customers(table, self.mistakes)?));
+        }
+        let places = script.params.validate_places(script.entry.algorithm, script.nodes);
+        places.map_err(|error| fields.mistake(error.to_string()))?;
         if let Some(table) = fields.table("network", "[network]")? {
             let at = table.mistake("");
             script.network = changes(table, self.mistakes)?.apply(script.network);

@@ -1,6 +1,6 @@
 //! The one way to open a run: make its session, and hand that to [`Controller::open`].
 
-use crate::action::Exploring;
+use crate::action::{Comparing, Exploring};
 use crate::controller::experiment::{Attempt, Cause};
 use crate::controller::open_run::OpenRun;
 use crate::controller::player::Trigger;
@@ -122,7 +122,7 @@ impl Controller {
         if self.session.run.replay.is_some() {
             return Ok(());
         }
-        let OnceOpen { searches, compares, plays_until_us, shows_origin, resumes } =
+        let OnceOpen { searches, compares, reviews, plays_until_us, shows_origin, resumes } =
             std::mem::take(&mut self.session.once_open);
         if shows_origin {
             self.show_origin();
@@ -164,6 +164,7 @@ impl Controller {
             self.explore(Exploring::Start)?;
         }
         compares.map_or(Ok(()), |difference| self.begin_comparison(difference))?;
+        reviews.map_or(Ok(()), |difference| self.compare(Comparing::Review(difference)))?;
         resumes.map_or(Ok(()), |kept| self.finish_resuming(*kept))
     }
 

@@ -54,6 +54,7 @@ impl Controller {
         next.once_open.compares = link::difference(text);
         if next.once_open.compares.is_some() {
             next.show_tool(Tab::Compare);
+            next.once_open.reviews = next.once_open.compares.filter(|_| next.has_customers());
         }
         Ok(next)
     }

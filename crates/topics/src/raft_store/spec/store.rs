@@ -38,7 +38,7 @@ fn leader(world: &World) -> Option<Leader> {
 fn holds(world: &World, node: NodeId, name: u64, answer: i64) -> bool {
     let disk = world.cluster::<Store>().disk(node).and_then(|disk| disk.server());
     let Some(log) = disk.map(|disk| &disk.raft.log) else { return false };
-    if world.has_customers() {
+    if world.params().customers().is_some() {
         let written = |bits| Direct::decode(Op::Write(bits))?.writes.map(u64::from);
         return raft::holds(log, answer, |bits| written(bits) == Some(name));
     }

@@ -1,0 +1,142 @@
+//! A reader who turns customers on, cuts a region off, and asks whether another setup helps.
+
+use crate::keeping::{received, reloaded};
+use crate::page::Page;
+use faultline::scenario::compare::Difference;
+use faultline::sim::account::{Grade, Totals};
+use faultline::sim::{Choice, Customers, Intervention, NodeId, Regions};
+use presenter::action::{Action, Comparing, Editing, Tab};
+use presenter::customers::{markdown, marks, regions};
+
+const SECOND: u64 = 1_000_000;
+
+fn totals(page: &Page) -> Totals {
+    page.session().run.timeline.borrow().clock().world().account().unwrap().totals().clone()
+}
+
+fn chips(page: &Page) -> Vec<(&'static str, u64)> {
+    page.chips().iter().map(|chip| (chip.deed.name, chip.time_us())).collect()
+}
+
+/// The leaderless store, whose first region is cut off from 2 s to 5 s. It rests at 8 s.
+fn after_a_timed_cut(names: [&str; 2]) -> Page {
+    let mut page = Page::of_sandbox("04");
+    page.act(Action::Algorithm("leaderless".to_owned()));
+    let mut two = Regions::of(&[1, 2]);
+    for (region, name) in two.all.iter_mut().zip(names) {
+        region.name = name.to_owned();
+    }
+    page.act(Action::Regions(Some(two)));
+    page.act(Action::SeekTime(2 * SECOND));
+
+    let cut = regions::cut_off(0, page.session().run.timeline.borrow().clock().world());
+    page.act(Action::DoFor(Vec::from_iter(cut), 3 * SECOND));
+    page.act(Action::SeekTime(8 * SECOND));
+    page
+}
+
+fn reading_alone(page: &Page) -> Difference {
+    Difference::Param { index: page.param("r"), value: 1 }
+}
+
+#[test]
+fn a_store_has_customers_in_the_sandbox_and_offers_them_in_a_lesson_after_a_fault() {
+    assert!(Page::of_sandbox("08").session().has_customers());
+    assert!(!Page::of_sandbox("07").session().has_customers());
+
+    let mut page = Page::of("08");
+    assert!(!page.session().has_customers() && !page.offers_customers());
+    page.act(Action::SeekTime(2 * SECOND));
+    page.intervene(Intervention::Do(Choice::Crash(NodeId(1))));
+    page.watch(3_000.0, |_| false);
+    assert!(page.offers_customers());
+
+    page.act(Action::Customers(Some(Customers::default())));
+    assert_eq!(chips(&page), [("crash", 2 * SECOND)]);
+    assert!(totals(&page).answered() > 10 && !page.offers_customers());
+}
+
+#[test]
+fn a_timed_cut_heals_by_itself_and_is_undone_as_one_move() {
+    let mut page = after_a_timed_cut(["East", "West"]);
+    assert!(!page.session().run.timeline.borrow().clock().world().has_cuts());
+    assert!((10..=20).contains(&totals(&page).failed()), "{:?}", totals(&page));
+
+    page.act(Action::Undo);
+    page.act(Action::SeekTime(8 * SECOND));
+    assert_eq!((chips(&page), totals(&page).failed()), (Vec::new(), 0));
+}
+
+#[test]
+fn a_chip_slides_under_the_same_requests() {
+    let mut page = after_a_timed_cut(["East", "West"]);
+    let asked = totals(&page).asked;
+    let chip = page.chips().into_iter().find(|chip| chip.deed.name == "partition").unwrap();
+    page.act(Action::Edit(Editing::Select(chip.gesture)));
+    page.act(Action::Edit(Editing::Slide(page.session().slide.as_ref().unwrap().share(SECOND))));
+    page.act(Action::Edit(Editing::LetGo));
+    page.act(Action::Edit(Editing::Close));
+    page.act(Action::SeekTime(8 * SECOND));
+
+    let [("partition", from_us), ("heal", until_us)] = chips(&page)[..] else {
+        panic!("{:?}", chips(&page))
+    };
+    assert!(from_us < 3 * SECOND / 2 && until_us - from_us == 3 * SECOND, "{from_us} {until_us}");
+    assert_eq!(totals(&page).asked, asked);
+}
+
+#[test]
+fn a_press_on_a_mark_goes_to_its_request_and_says_what_it_got() {
+    let mut page = after_a_timed_cut(["East", "West"]);
+    let span_us = page.strip_span_us();
+    let strip = page.session().run.timeline.borrow().final_account().unwrap().strip().clone();
+    let east = &marks::rows(&strip, 0, span_us)[0];
+    page.act(Action::SeekRequest(marks::pressed(east, 3.5e6 / span_us as f64).unwrap()));
+
+    assert!((3 * SECOND..5 * SECOND).contains(&page.session().run.now_us()));
+    let notice = page.notice().unwrap();
+    assert!(notice.contains("East") && notice.contains("refused"), "{notice}");
+}
+
+#[test]
+fn a_reload_and_a_link_bring_back_what_the_customers_got() {
+    let page = after_a_timed_cut(["Frankfurt", "Ohio"]);
+    for other in [reloaded(&page), received(&page)] {
+        assert_eq!(other.session().run.scenario.params, page.session().run.scenario.params);
+        assert_eq!(totals(&other), totals(&page));
+    }
+}
+
+#[test]
+fn the_markdown_of_a_review_has_its_setup_and_keeps_names_as_text() {
+    let mut page = after_a_timed_cut(["<b>|*x*", "[a](www.b.c)"]);
+    page.act(Action::Compare(Comparing::Review(reading_alone(&page))));
+    page.work();
+    let asking = page.session().comparison.chosen.review.clone().unwrap();
+    let reviewed = asking.result.clone().unwrap().unwrap();
+    let text = markdown::review(&asking, &reviewed, "https://example.org/#s=1").unwrap();
+
+    for part in [
+        "3 nodes in \\<b\\>\\|\\*x\\* (node 0) and \\[a\\](www\\.b\\.c) (node 1 and node 2)",
+        "At 2 s: \\<b\\>\\|\\*x\\* is cut off.",
+        "| Wrong answers | none | **",
+        "| Longest outage, \\<b\\>\\|\\*x\\* |",
+        "Medians of 100 seeds",
+        "**Simplifications.**",
+        "(<https://example.org/#s=1>)",
+    ] {
+        assert!(text.contains(part), "{part}\n{text}");
+    }
+    assert!(reviewed.sides[1].strip.rows[0].iter().any(|cell| cell.of(Grade::Wrong) > 0));
+}
+
+#[test]
+fn a_link_that_compares_two_setups_with_customers_begins_their_review() {
+    let mut sender = after_a_timed_cut(["East", "West"]);
+    sender.act(Action::Compare(Comparing::Begin(reading_alone(&sender))));
+    let recipient = received(&sender);
+
+    assert_eq!(recipient.session().view_state.tab, Tab::Compare);
+    let asking = recipient.session().comparison.chosen.review.as_ref().unwrap();
+    assert!(asking.is_running() && asking.difference == reading_alone(&sender));
+}
