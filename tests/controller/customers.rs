@@ -59,8 +59,13 @@ fn a_store_has_customers_in_the_sandbox_and_offers_them_in_a_lesson_after_a_faul
 #[test]
 fn a_timed_cut_heals_by_itself_and_is_undone_as_one_move() {
     let mut page = after_a_timed_cut(["East", "West"]);
+    page.looks_away = false;
     assert!(!page.session().run.timeline.borrow().clock().world().has_cuts());
     assert!((10..=20).contains(&totals(&page).failed()), "{:?}", totals(&page));
+
+    page.act(Action::SeekTime(4 * SECOND));
+    page.play(2_000.0);
+    assert_eq!(page.session().run.said.as_ref().unwrap().say, "All cuts are healed.");
 
     page.act(Action::Undo);
     page.act(Action::SeekTime(8 * SECOND));
@@ -95,7 +100,7 @@ fn a_press_on_a_mark_goes_to_its_request_and_says_what_it_got() {
 
     assert!((3 * SECOND..5 * SECOND).contains(&page.session().run.now_us()));
     let notice = page.notice().unwrap();
-    assert!(notice.contains("East") && notice.contains("refused"), "{notice}");
+    assert!(notice.contains("East") && notice.contains("without an answer"), "{notice}");
 }
 
 #[test]
@@ -117,7 +122,7 @@ fn the_markdown_of_a_review_has_its_setup_and_keeps_names_as_text() {
     let text = markdown::review(&asking, &reviewed, "https://example.org/#s=1").unwrap();
 
     for part in [
-        "3 nodes in \\<b\\>\\|\\*x\\* (node 0) and \\[a\\](www\\.b\\.c) (node 1 and node 2)",
+        "3 nodes in \\<b\\>\\|\\*x\\* (node 0), \\[a\\](www\\.b\\.c) (node 1, node 2)",
         "At 2 s: \\<b\\>\\|\\*x\\* is cut off.",
         "| Wrong answers | none | **",
         "| Longest outage, \\<b\\>\\|\\*x\\* |",

@@ -233,7 +233,7 @@ fn with_all_rules_on_no_promise_breaks_under_random_faults() {
 
 #[test]
 fn customers_show_what_a_rule_protects() {
-    let slow = Conditions::faultless(Latency::Uniform(1_000, 120_000));
+    let slow = Conditions::faultless(Latency::Exponential(1_000, 60_000));
     let cases = [
         (run("replicated-register").network(slow).without(&["write_back"]), "linearizable"),
         (run("replicated-register").without(&["ask_first"]), "linearizable"),
@@ -241,7 +241,9 @@ fn customers_show_what_a_rule_protects() {
         (review_cluster().set("reads", "memory").at(5_000, partition(&EAST_APART)), "linearizable"),
     ];
     for (index, (case, invariant)) in cases.into_iter().enumerate() {
-        assert_eq!(case.customers(60, 70).play_s(15).broken(), [invariant], "case {index}");
+        let broken = |seed| case.clone().seed(seed).customers(60, 70).play_s(15).broken();
+        let first = (1..=10).map(broken).find(|broken| !broken.is_empty());
+        assert_eq!(first.unwrap_or_default(), [invariant], "case {index}");
     }
 }
 

@@ -2,7 +2,7 @@
 
 use super::authors::{Author, Authored};
 use super::open_run::OpenRun;
-use super::setup::{NOTE, command_of, is_setting};
+use super::setup::{command_of, is_setting, note_for};
 use super::setup_words::{moment, within_sentence};
 use crate::narrator::intervention_words::as_sentence;
 use engine::sim::timeline::{Entry, step};
@@ -47,7 +47,7 @@ impl OpenRun {
             scenario: Rc::new(clean),
             source: self.source.after_new_setup(),
             added_by_page: self.added_by_page.clone(),
-            ..Self::new(other, "", NOTE)?
+            ..Self::new(other, "", note_for(&self.scenario))?
         }))
     }
 

@@ -8,7 +8,8 @@ use engine::sim::{Choice, Intervention, NodeId, Position, Scope};
 use scenario::{Bookmark, Scenario};
 use std::rc::Rc;
 
-pub(super) const NOTE: &str = "A new run, with your settings.";
+const NOTE: &str = "A new run, with your settings.";
+const REGIONS_NOTE: &str = "Press a region's name to cut it off, or to crash it.";
 
 /// Whether an intervention sets a param or the network's conditions.
 pub fn is_setting(what: &Intervention) -> bool {
@@ -184,13 +185,19 @@ impl OpenRun {
     /// A new run from a setup, whose journal has only the conditions of single nodes and links.
     pub(super) fn with_setup(&self, setup: Scenario) -> Result<Self, String> {
         let scenario = Self::scripted(&self.as_given(), &setup);
+        let note = note_for(&scenario);
         let mut with_links = scenario.clone();
         merge(&mut with_links.journal, setup.journal);
 
         Ok(OpenRun {
             scenario: Rc::new(scenario),
             source: self.source.after_new_setup(),
-            ..Self::new(with_links, "", NOTE)?
+            ..Self::new(with_links, "", note)?
         })
     }
+}
+
+/// The caption with which a run of the reader's own setup opens.
+pub(super) fn note_for(setup: &Scenario) -> &'static str {
+    if setup.params.regions().is_some() { REGIONS_NOTE } else { NOTE }
 }

@@ -5,10 +5,11 @@ use super::table::{self, Figure};
 use crate::controller::comparison::Asking;
 use crate::controller::setup_words::param;
 use crate::narrator::intervention_words::together_in_words;
+use crate::narrator::network_words::differences;
 use crate::words::{self, count};
 use engine::sim::customers::POLICY;
 use engine::sim::tuning::Size;
-use engine::sim::{Params, Scope, Timeline, capital, list};
+use engine::sim::{Conditions, Params, Scope, Timeline, capital, list};
 use scenario::customers::{duration, duration_ms};
 use scenario::review::Reviewed;
 use std::fmt::Write;
@@ -22,7 +23,7 @@ pub fn review(asking: &Asking, reviewed: &Reviewed, address: &str) -> Option<Str
     let timeline = asking.began.timeline().ok()?;
     let [own, other] = asking.names.each_ref().map(|name| escaped(name));
 
-    let mut text = format!("## {}: {own}, or {other}?\n\n", escaped(entry.name));
+    let mut text = format!("## {}: {own} vs. {other}\n\n", escaped(entry.name));
     for (topic, words) in setup(&timeline) {
         let _ = writeln!(text, "- **{topic}:** {}", escaped(&words));
     }
@@ -54,14 +55,7 @@ fn setup(timeline: &Timeline) -> Vec<(&'static str, String)> {
     let params = world.params();
     let mut lines = vec![("Cluster", cluster(timeline)), ("Settings", settings(timeline))];
 
-    let mut network = words::conditions(timeline.clock().network().at(Scope::Everywhere));
-    if let Some(regions) = params.regions() {
-        let [inside, between] = [regions.inside_us, regions.between_us].map(duration);
-        network[0].1 = format!("{inside} one way inside a region, {between} between regions");
-    }
-    lines
-        .push(("Network", list(network.iter().map(|(name, value)| format!("{name} {value}")), "")));
-
+    lines.push(("Network", network(timeline)));
     if let Some(customers) = params.customers() {
         let rate = count(customers.per_s.into(), "request");
         let timeout = duration_ms(customers.timeout_ms);
@@ -88,6 +82,20 @@ fn cluster(timeline: &Timeline) -> String {
         format!("{} ({})", place.name, list(place.nodes.iter().map(|node| names.full(*node)), ""))
     });
     format!("{all} in {}", list(places, ""))
+}
+
+/// The latency, and whatever else differs from a faultless network.
+fn network(timeline: &Timeline) -> String {
+    let conditions = timeline.clock().network().at(Scope::Everywhere);
+    let latency = match timeline.clock().world().params().regions() {
+        Some(regions) => {
+            let [inside, between] = [regions.inside_us, regions.between_us].map(duration);
+            format!("{inside} one way inside a region, {between} between regions")
+        }
+        None => format!("{} one way", words::latency(conditions.latency)),
+    };
+    let faults = differences(&Conditions::faultless(conditions.latency), conditions);
+    [vec![latency], faults].concat().join("; ")
 }
 
 /// The main numbers, and all others that are not at their defaults.

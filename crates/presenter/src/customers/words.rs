@@ -50,6 +50,9 @@ pub fn grade_name(grade: Grade) -> &'static str {
 
 /// The beginning of the sentence of totals, and its clauses, each with the grade that it counts.
 pub fn totals(totals: &Totals) -> (String, Vec<(Grade, String)>) {
+    if totals.ended() == 0 {
+        return ("No request is over yet.".to_owned(), Vec::new());
+    }
     let number = |count: u32| thousands(count.into());
     let mut clauses = Vec::new();
     let labels =
@@ -61,7 +64,7 @@ pub fn totals(totals: &Totals) -> (String, Vec<(Grade, String)>) {
     }
     clauses.extend(wrong_answers(totals).into_iter().map(|words| (Grade::Wrong, words)));
 
-    if clauses.is_empty() && totals.ended() > 0 {
+    if clauses.is_empty() {
         clauses.push((Grade::Served, "all served".to_owned()));
     } else if totals.of(Grade::Wrong) == 0 {
         clauses.push((Grade::Served, "none wrong".to_owned()));

@@ -28,6 +28,9 @@ pub(super) fn cut_off(groups: &[u8]) -> Option<Vec<NodeId>> {
 impl Arrangement {
     /// The pieces of a partition's crack.
     pub fn cracks(&self) -> Vec<Line> {
+        if let Some((outlines, groups)) = self.outlines_of_boxes() {
+            return self.borders(&outlines, &groups, 1.0);
+        }
         let midway = self.borders(&self.places, &self.groups, self.flatness());
         if !self.crosses_working_link(&midway) {
             return midway;
@@ -55,7 +58,7 @@ impl Arrangement {
                 Vec::new()
             }
             Some(routes) => routes.taken(),
-            None => self.hung_drawings(scene),
+            None => [self.hung_drawings(scene), self.box_labels()].concat(),
         };
         for cover in covers {
             let cover = cover.grown(self.jag(), self.jag());

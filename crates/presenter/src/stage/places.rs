@@ -99,6 +99,25 @@ impl Arrangement {
         })
     }
 
+    /// Points on the boxes' outlines, each with its box's group, so that a crack can run between them.
+    /// `None` without boxes, or if a partition divides one.
+    pub(super) fn outlines_of_boxes(&self) -> Option<(Vec<Point>, Vec<u8>)> {
+        let Plan::Places(places) = &self.staging.plan else { return None };
+        let mut points = Vec::new();
+        let mut groups = Vec::new();
+        for (nodes, area) in places.groups.iter().zip(&self.boxes) {
+            let group = self.groups.get(nodes.first()?.index())?;
+            if nodes.iter().any(|node| self.groups.get(node.index()) != Some(group)) {
+                return None;
+            }
+            for y in [area.top, area.middle().y, area.bottom] {
+                points.extend([area.left, area.middle().x, area.right].map(|x| Point::new(x, y)));
+            }
+            groups.resize(points.len(), *group);
+        }
+        Some((points, groups))
+    }
+
     /// The parts of the boxes that hold names and customers.
     pub(super) fn box_labels(&self) -> Vec<Area> {
         let Plan::Places(places) = &self.staging.plan else { return Vec::new() };

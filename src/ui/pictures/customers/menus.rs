@@ -51,7 +51,7 @@ pub fn Menus(MenusProps { run, arranged, tool, act }: &MenusProps) -> Html {
         let [x, y, width] = [area.left, area.top, area.width()].map(|side| px(side.into()));
         html! {
             <foreignObject {x} {y} {width} height={px(NAME.into())}>
-                <button class="region-button" type="button" aria-label={format!("Region {}", place.name)} popovertarget={menu} {onclick}>
+                <button xmlns="http://www.w3.org/1999/xhtml" class="region-button" type="button" aria-label={format!("Region {}", place.name)} popovertarget={menu} {onclick}>
                     { icon("#i-down") }
                 </button>
             </foreignObject>

@@ -77,6 +77,7 @@ pub fn strip(state: &Controller, act: &Callback<Action>) -> Html {
     let props = strip::StripProps {
         run: state.session().run.handle(),
         span_us: state.strip_span_us(),
+        offers_review: state.offers_review(),
         act: act.clone(),
     };
     once_loaded("served", move |table| (table.strip)(props.clone()))

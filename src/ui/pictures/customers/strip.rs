@@ -5,8 +5,9 @@ use crate::sim::account::Cell;
 use crate::sim::capital;
 use crate::ui::browser::measure::SizeWatch;
 use crate::ui::browser::page;
+use crate::ui::widgets::markup::emits;
 use crate::ui::widgets::svg::px;
-use presenter::action::Action;
+use presenter::action::{Action, Tab};
 use presenter::customers::{marks, words};
 use presenter::run::Run;
 use wasm_bindgen::JsCast;
@@ -25,11 +26,13 @@ pub struct StripProps {
     pub run: Run,
     /// The time that the scrubber spans, from 0 on, in virtual microseconds.
     pub span_us: u64,
+    /// Whether a button leads to Compare.
+    pub offers_review: bool,
     pub act: Callback<Action>,
 }
 
 #[component]
-pub fn Strip(StripProps { run, span_us, act }: &StripProps) -> Html {
+pub fn Strip(StripProps { run, span_us, offers_review, act }: &StripProps) -> Html {
     let root = use_node_ref();
     let timeline = run.timeline();
     let world = timeline.clock().world();
@@ -77,7 +80,12 @@ pub fn Strip(StripProps { run, span_us, act }: &StripProps) -> Html {
         <div class="served" role="group" aria-label="What the customers got" data-many={(count > 3).then_some("")} ref={root}>
             { merged }
             { for each }
-            <p class="served-totals num">{ lead }{ for clauses }</p>
+            <div class="served-foot">
+                <p class="served-totals num">{ lead }{ for clauses }</p>
+                if *offers_review {
+                    <button class="link-btn" id="open-review" type="button" onclick={emits(act, Action::Tab(Tab::Compare))}>{ "Compare setups" }</button>
+                }
+            </div>
         </div>
     }
 }

@@ -39,7 +39,7 @@ impl Lanes {
     /// The lanes of the nodes of a run. Where not all fit: `wanted`, then those that are not as
     /// most are, then the first.
     pub fn new(plot: Plot, timeline: &Timeline, wanted: Option<NodeId>) -> Self {
-        let nodes = timeline.clock().world().nodes();
+        let nodes = timeline.clock().world().active_nodes();
         let height = plot.bottom() - TOP_PX;
         let margin = (height / f64::from(nodes) / 2.0).min(MARGIN_PX.1).max(MARGIN_PX.0);
         let room = (height - 2.0 * margin).max(0.0);

@@ -7,7 +7,7 @@ use crate::scenario::challenge::Extras;
 use crate::scenario::review::{Reviewed, SEEDS, Side};
 use crate::sim::Position;
 use crate::sim::account::Grade;
-use crate::ui::browser::files;
+use crate::ui::browser::{files, page};
 use crate::ui::pictures::customers::marks::{row, sample};
 use crate::ui::widgets::markup::{alert, emits, note};
 use crate::ui::widgets::svg::icon;
@@ -18,6 +18,7 @@ use presenter::customers::words::grade_name;
 use presenter::customers::{markdown, marks};
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
+use web_sys::Element;
 use yew::prelude::*;
 
 const OUTDATED: &str = "Your run has changed since. Compare again to bring this up to date.";
@@ -53,6 +54,7 @@ pub fn view(props: &PanelsProps) -> Html {
             </div>
             if !is_current { <p class="notice">{ OUTDATED }</p> }
             if let Some(reviewed) = reviewed {
+                <Shown/>
                 <div class="helps-strips">
                     { for reviewed.sides.iter().zip(&asking.names).map(|(side, name)| strips(side, name, reviewed)) }
                     { legend(reviewed, began.seed) }
@@ -87,10 +89,10 @@ fn legend(reviewed: &Reviewed, seed: u64) -> Html {
 fn figures(reviewed: &Reviewed, names: &[String; 2]) -> Html {
     let cell = |figure: &Figure| {
         html! {
-            <td class="n" data-worse={figure.is_worse.then_some("")}>
+            <td data-worse={figure.is_worse.then_some("")}>
                 <b>{ &figure.median }</b>
                 if figure.is_worse { <span class="sr-only">{ ", worse" }</span> }
-                if !figure.spread.is_empty() { { " " }<small>{ &figure.spread }</small> }
+                if !figure.spread.is_empty() { { " " }<small>{ format!("({})", figure.spread) }</small> }
             </td>
         }
     };
@@ -98,10 +100,24 @@ fn figures(reviewed: &Reviewed, names: &[String; 2]) -> Html {
     html! {
         <table>
             <caption class="sr-only">{ "What the customers got" }</caption>
-            <thead><tr><td/>{ for names.iter().map(|name| html! { <th class="n" scope="col">{ name }</th> }) }</tr></thead>
+            <thead><tr><td/>{ for names.iter().map(|name| html! { <th scope="col">{ name }</th> }) }</tr></thead>
             <tbody>{ for rows.iter().map(|row| html! { <tr><th scope="row">{ &row.name }</th>{ for row.figures.iter().map(cell) }</tr> }) }</tbody>
         </table>
     }
+}
+
+/// Brings the beginning of a review to the top of its panel, once.
+#[component]
+fn Shown() -> Html {
+    use_effect_with((), |()| {
+        let head = page::all(".helps-head").pop();
+        let panel = head.as_ref().and_then(|head| head.closest(".panel").ok()?);
+        if let Some((head, panel)) = head.zip(panel) {
+            let top = |element: &Element| element.get_bounding_client_rect().top();
+            panel.scroll_by_with_x_and_y(0.0, top(&head) - top(&panel));
+        }
+    });
+    Html::default()
 }
 
 #[derive(Properties, PartialEq)]

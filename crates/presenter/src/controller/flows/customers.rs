@@ -1,10 +1,10 @@
 //! Regions and customers: setting them, a fault that repairs itself, and going to a request.
 
 use super::free_play::is_request;
+use crate::action::Tab;
 use crate::controller::open_run::OpenRun;
 use crate::controller::player::Trigger;
-use crate::controller::same_moves::is_setup;
-use crate::controller::setup::NOTE;
+use crate::controller::setup::note_for;
 use crate::controller::{Controller, Done, error_text};
 use crate::customers::regions::{nodes_for, repair_of};
 use engine::sim::account::Grade;
@@ -31,6 +31,13 @@ impl Controller {
             && self.is_free_play()
             && self.session.comparison.difference().is_none()
             && !self.session.own_faults_us().is_empty()
+    }
+
+    /// Whether the strip leads to Compare.
+    pub fn offers_review(&self) -> bool {
+        self.is_free_play()
+            && self.session.open_tool() != Some(Tab::Compare)
+            && !self.session.run.timeline.borrow().journal().is_empty()
     }
 
     pub(crate) fn set_customers(&mut self, customers: Option<Customers>) -> Done {
@@ -147,7 +154,8 @@ impl Controller {
 }
 
 impl OpenRun {
-    /// The run as a page gives it. In the sandbox, a store has customers in place of a script.
+    /// The run as a page gives it. In the sandbox, a store has its usual numbers, and customers in place
+    /// of a script.
     pub(crate) fn for_page(self, views: &Views) -> Result<Self, String> {
         let given = &*self.scenario;
         let entry = given.entry().map_err(|why| why.to_string())?;
@@ -155,15 +163,15 @@ impl OpenRun {
             return Ok(self);
         }
 
-        let mut scenario = Scenario {
-            params: given.opening_params(),
-            moment: Bookmark::default(),
-            ..given.clone()
-        };
-        scenario.params.set_customers(scenario.params.customers().or(Some(Customers::default())));
-        scenario
-            .journal
-            .retain(|entry| is_setup(entry) && matches!(entry.what, Intervention::Network { .. }));
+        // A lesson's run has numbers that are chosen to be watched, such as a heartbeat every 3 s.
+        let usual = Scenario::new(given.topic, given.algorithm, given.seed);
+        let mut scenario = Scenario { nodes: given.nodes, ..usual.map_err(|why| why.to_string())? };
+        let presets = views.presets.iter().filter(|preset| preset.scenario == self.source.name);
+        for (index, value) in presets.take(1).flat_map(|preset| &preset.settings) {
+            scenario.params.set(*index, *value);
+        }
+        scenario.params.set_customers(Some(Customers::default()));
+
         let mut run = OpenRun { source: self.source, ..Self::new(scenario, "", entry.summary)? };
         run.source.base = Some(Rc::clone(&run.scenario));
         Ok(run)
@@ -175,6 +183,7 @@ impl OpenRun {
         let mut other = (*self.scenario).clone();
         other.params.set_regions(setup.params.regions().cloned());
         other.params.set_customers(setup.params.customers());
+        let note = note_for(&other);
         let clean = Self::scripted(&self.as_given(), &other);
 
         let timeline = self.timeline.borrow();
@@ -186,7 +195,7 @@ impl OpenRun {
         Ok(OpenRun {
             scenario: Rc::new(clean),
             source: self.source.after_new_setup(),
-            ..Self::new(other, "", NOTE)?
+            ..Self::new(other, "", note)?
         })
     }
 }

@@ -155,13 +155,7 @@ impl Controller {
         let is_solution = self.session.is_showing_solution();
         match self.session.player.trigger() {
             Trigger::Next => Gait::Skip,
-            // What customers get is a matter of seconds, and no single message is its point.
-            _ if self.session.has_customers()
-                && self.session.view_state.speed == SPEED_AUTO
-                && self.session.leader().is_none() =>
-            {
-                Gait::Travel(SPEED_REAL_TIME)
-            }
+            _ if self.session.plays_in_real_time() => Gait::Travel(SPEED_REAL_TIME),
             Trigger::Move(..) if self.env.reduces_motion => Gait::Jump,
             Trigger::Play
                 if self.env.reduces_motion
@@ -286,6 +280,12 @@ impl Session {
     /// Whether customers keep asking in its run.
     pub fn has_customers(&self) -> bool {
         self.run.scenario.params.customers().is_some()
+    }
+
+    /// Whether the automatic speed is real time. What customers get is a matter of seconds, and no single
+    /// message is its point.
+    pub(super) fn plays_in_real_time(&self) -> bool {
+        self.has_customers() && self.view_state.speed == SPEED_AUTO && self.leader().is_none()
     }
 
     fn open_attempt(&self) -> Option<&Attempt> {

@@ -195,6 +195,7 @@ impl Session {
             && self.told_until() <= Some(now)
             && self.comparison.difference().is_none()
             && self.walkthrough().is_none()
+            && !self.plays_in_real_time()
     }
 
     fn last_key_moment(&self) -> Option<Sentence> {

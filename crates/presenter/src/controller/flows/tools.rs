@@ -14,6 +14,7 @@ impl Controller {
             Tab::Timeline if self.session.panels.is_lab && split.is_none() => false,
             // Searches apply only to the reader's own run.
             Tab::Explore if other.is_some() => false,
+            Tab::Explore if self.session.has_customers() => false,
             _ => split.is_some() || !self.session.panels.has_place_for(tab),
         };
 
@@ -45,6 +46,8 @@ impl Controller {
         if tab == Tab::Settings {
             self.session.comparison.show(Side::Mine);
         }
+        // A review takes the whole panel.
+        self.session.panels.is_tool_tall |= tab == Tab::Compare && self.session.has_customers();
         // Two runs side by side leave no place for the lesson's panels.
         if self.session.comparison.difference().is_some() || !self.session.panels.has_place_for(tab)
         {

@@ -117,7 +117,7 @@ pub fn handle_answer(
         let record = request.writes.or(newest);
         let (client, is_write) = (request.client, request.writes.is_some());
         let quorum = request.answers.iter().map(|(node, _)| 1_u8 << node.0).sum();
-        cx.say(|| format!("{needed} nodes have answered. That is enough."));
+        cx.say(|| format!("I have the answers that I need: {needed}."));
         let answer = record.map_or(0, |record| record.value.answer().into());
         match client {
             Some(client) => {
