@@ -25,6 +25,7 @@ const RECORDERS: [(&str, &[&str]); 5] = [
         &[
             "every_change_of_events_is_declared",
             "runs_with_random_faults_end_at_the_fingerprints_written_down",
+            "customers_get_what_is_written_down",
         ],
     ),
     (

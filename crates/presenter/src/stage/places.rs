@@ -44,7 +44,7 @@ impl Arrangement {
             for columns in all_columns {
                 for in_row in [3, 2, 1] {
                     self.put_boxes(places, columns, in_row);
-                    if self.are_boxes_apart() {
+                    if self.are_boxes_apart() && self.are_rows_clear(columns) {
                         return;
                     }
                 }
@@ -76,7 +76,10 @@ impl Arrangement {
 
                 let x = share(column as f32 + (columns - groups.len()) as f32 / 2.0, columns);
                 let left = field.left + x * (field.width() - size.x);
-                let top = field.top + share(row as f32, rows.len()) * (field.height() - size.y);
+                // On a low stage, the button in the lower corner would lie on a row in the middle.
+                let is_low = rows.len() == 1 && field.height() < 2.0 * size.y;
+                let y = if is_low { 0.0 } else { share(row as f32, rows.len()) };
+                let top = field.top + y * (field.height() - size.y);
                 self.boxes.push(Area { left, top, right: left + size.x, bottom: top + size.y });
 
                 let first = Point::new(
@@ -97,6 +100,12 @@ impl Arrangement {
             let mut later = self.boxes[index + 1..].iter();
             self.floor.holds(own) && later.all(|other| !other.meets(&own.grown(GAP.0, GAP.1)))
         })
+    }
+
+    /// Whether each row ends above the next. Only a triangle reads well without that.
+    fn are_rows_clear(&self, columns: usize) -> bool {
+        let mut above_and_below = self.boxes.iter().zip(self.boxes.iter().skip(columns));
+        self.boxes.len() <= 3 || above_and_below.all(|(above, below)| above.bottom <= below.top)
     }
 
     /// Points on the boxes' outlines, each with its box's group, so that a crack can run between them.

@@ -1,6 +1,7 @@
 //! A button on each region's name, and its menu: cut it off or crash it, until repaired or for a time.
 
 use crate::sim::{Choice, Intervention, World};
+use crate::ui::browser::page;
 use crate::ui::widgets::markup::emits;
 use crate::ui::widgets::svg::{icon, px, view_box};
 use presenter::action::{Action, PointerTool};
@@ -10,7 +11,8 @@ use presenter::stage::arrangement::Arrangement;
 use presenter::stage::places::NAME;
 use std::cell::Cell;
 use std::rc::Rc;
-use web_sys::HtmlInputElement;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
 /// How long a fault lasts at first, and at most, in seconds.
@@ -47,7 +49,10 @@ pub fn Menus(MenusProps { run, arranged, tool, act }: &MenusProps) -> Html {
             PointerTool::Point | PointerTool::Drop => Vec::new(),
         };
         let menu = deeds.is_empty().then(|| id(region));
-        let onclick = (!deeds.is_empty()).then(|| emits(act, Action::DoAll(deeds)));
+        let onclick = match menu.clone() {
+            Some(id) => Callback::from(move |event| _ = put_under_button(&id, &event)),
+            None => emits(act, Action::DoAll(deeds)),
+        };
         let [x, y, width] = [area.left, area.top, area.width()].map(|side| px(side.into()));
         html! {
             <foreignObject {x} {y} {width} height={px(NAME.into())}>
@@ -72,6 +77,15 @@ pub fn Menus(MenusProps { run, arranged, tool, act }: &MenusProps) -> Html {
             { for menus }
         </>
     }
+}
+
+/// Nothing inside an SVG can be a popover's anchor, so the styles are told where the button is.
+fn put_under_button(menu: &str, event: &MouseEvent) -> Option<()> {
+    let button = event.target_dyn_into::<Element>()?.closest("button").ok()??;
+    let bounds = button.get_bounding_client_rect();
+    let style = page::all(&format!("#{menu}")).pop()?.dyn_into::<HtmlElement>().ok()?.style();
+    style.set_property("--left", &format!("{}px", px(bounds.left()))).ok()?;
+    style.set_property("--top", &format!("{}px", px(bounds.bottom()))).ok()
 }
 
 fn items(region: usize, id: &str, seconds: u64, world: &World, act: &Callback<Action>) -> Html {

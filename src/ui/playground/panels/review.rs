@@ -154,7 +154,7 @@ fn Copier(CopierProps { asking }: &CopierProps) -> Html {
     }
 }
 
-/// Its link opens at the end of the time that was reviewed, with the other setup beside it.
+/// Its link opens at the end of the time that was reviewed, and repeats the review.
 fn as_markdown(asking: &Asking) -> Option<String> {
     let reviewed = asking.result.as_ref()?.as_ref().ok()?;
     let mut scenario = asking.began.clone();

@@ -163,7 +163,9 @@ impl Comparison {
     pub fn review(&mut self, run: &OpenRun, difference: Difference) -> Result<String, String> {
         let (asking, order) = Asking::new(as_played(run), difference)?;
         self.stop_counting();
-        Rc::make_mut(&mut self.chosen).review = Some(Rc::new(asking));
+        let chosen = Rc::make_mut(&mut self.chosen);
+        chosen.difference = Some(difference);
+        chosen.review = Some(Rc::new(asking));
         Ok(order)
     }
 

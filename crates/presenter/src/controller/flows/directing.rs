@@ -127,7 +127,9 @@ impl Controller {
 
         let (rest, own_limit_us) = match self.session.player.trigger() {
             // Customers never stop asking.
-            _ if self.session.has_customers() => (Rest::WhenQuiet, TIME_US_MAX),
+            _ if self.session.has_customers() && self.session.attempt().is_none() => {
+                (Rest::WhenQuiet, TIME_US_MAX)
+            }
             Trigger::Move(rest, limit_us) => (rest, limit_us),
             Trigger::Onward => (Rest::WhenQuiet, TIME_US_MAX),
             _ if is_solution || plays_to_deadline || story_us.is_some() => {

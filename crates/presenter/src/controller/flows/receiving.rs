@@ -51,10 +51,12 @@ impl Controller {
         run.source.base = base.map(Rc::new);
 
         let mut next = self.session_as_at_origin(Place::Link(text.to_owned()), run);
-        next.once_open.compares = link::difference(text);
-        if next.once_open.compares.is_some() {
+        if let Some(difference) = link::difference(text) {
             next.show_tool(Tab::Compare);
-            next.once_open.reviews = next.once_open.compares.filter(|_| next.has_customers());
+            match next.has_customers() {
+                true => next.once_open.reviews = Some(difference),
+                false => next.once_open.compares = Some(difference),
+            }
         }
         Ok(next)
     }
