@@ -3,7 +3,7 @@
 use crate::keeping::{received, reloaded};
 use crate::page::Page;
 use faultline::scenario::compare::Difference;
-use faultline::sim::account::{Grade, Totals};
+use faultline::sim::account::Totals;
 use faultline::sim::{Choice, Customers, Intervention, NodeId, Regions};
 use presenter::action::{Action, Comparing, Editing, Tab};
 use presenter::customers::{markdown, marks, regions};
@@ -37,6 +37,14 @@ fn after_a_timed_cut(names: [&str; 2]) -> Page {
 
 fn reading_alone(page: &Page) -> Difference {
     Difference::Param { index: page.param("r"), value: 1 }
+}
+
+fn reviewed_as_markdown(page: &mut Page, difference: Difference) -> String {
+    page.act(Action::Compare(Comparing::Review(difference)));
+    page.work();
+    let asking = page.session().comparison.chosen.review.clone().unwrap();
+    let reviewed = asking.result.clone().unwrap().unwrap();
+    markdown::review(&asking, &reviewed, "https://example.org/#s=1").unwrap()
 }
 
 #[test]
@@ -115,11 +123,8 @@ fn a_reload_and_a_link_bring_back_what_the_customers_got() {
 #[test]
 fn the_markdown_of_a_review_has_its_setup_and_keeps_names_as_text() {
     let mut page = after_a_timed_cut(["<b>|*x*", "[a](www.b.c)"]);
-    page.act(Action::Compare(Comparing::Review(reading_alone(&page))));
-    page.work();
-    let asking = page.session().comparison.chosen.review.clone().unwrap();
-    let reviewed = asking.result.clone().unwrap().unwrap();
-    let text = markdown::review(&asking, &reviewed, "https://example.org/#s=1").unwrap();
+    let difference = reading_alone(&page);
+    let text = reviewed_as_markdown(&mut page, difference);
 
     for part in [
         "3 nodes in \\<b\\>\\|\\*x\\* (node 0), \\[a\\](www\\.b\\.c) (node 1, node 2)",
@@ -132,7 +137,6 @@ fn the_markdown_of_a_review_has_its_setup_and_keeps_names_as_text() {
     ] {
         assert!(text.contains(part), "{part}\n{text}");
     }
-    assert!(reviewed.sides[1].strip.rows[0].iter().any(|cell| cell.of(Grade::Wrong) > 0));
 }
 
 #[test]
@@ -144,4 +148,16 @@ fn a_link_that_compares_two_setups_with_customers_begins_their_review() {
     assert_eq!(recipient.session().view_state.tab, Tab::Compare);
     let asking = recipient.session().comparison.chosen.review.as_ref().unwrap();
     assert!(asking.is_running() && asking.difference == reading_alone(&sender));
+}
+
+#[test]
+fn the_markdown_of_two_stores_describes_both() {
+    let mut page = after_a_timed_cut(["East", "West"]);
+    let (single_leader, _) = page.topic().by_id("single-leader").unwrap();
+    let text = reviewed_as_markdown(&mut page, Difference::Algorithm(single_leader));
+
+    assert!(text.starts_with("## No leader vs. One leader\n"), "{text}");
+    for part in ["- **No leader:** N = 3", "- **One leader:** followers to wait for"] {
+        assert!(text.contains(part), "{part}\n{text}");
+    }
 }

@@ -102,7 +102,9 @@ fn every_entry_opens_on_three_to_five_numbers_if_it_has_them() {
             let numbers = specs.iter().filter(|spec| matches!(spec.kind, ParamKind::Range { .. }));
 
             let main = page.main_numbers().len();
-            if !(numbers.count().min(3)..=5).contains(&main) {
+            // The customers' rate stands in place of that of the algorithm's own clients.
+            let with_rate = main + usize::from(page.session().has_customers());
+            if with_rate < numbers.count().min(3) || main > 5 {
                 complaints.push(format!("{} opens on {main} numbers", preset.id));
             }
         }

@@ -222,6 +222,13 @@ impl Page {
         self.tell(Input::Act(action));
     }
 
+    /// Leaves a store in the sandbox to the reader's own requests.
+    pub fn send_customers_away(&mut self) {
+        if self.session().has_customers() {
+            self.act(Action::Customers(None));
+        }
+    }
+
     pub fn intervene(&mut self, what: Intervention) {
         self.act(Action::Do(what));
     }

@@ -101,7 +101,11 @@ fn the_thumb_starts_at_the_left_and_never_moves_back_during_play() {
         for speed in [SPEED_AUTO, FIXED_SPEED] {
             let mut page = Page::of(slug);
             page.act(Action::Speed(speed));
-            assert_eq!(thumb(&page), 0.0, "{slug}");
+            // The strip of what customers got shares the bar, and begins at 0.
+            let before_us =
+                if page.session().has_customers() { page.session().run.now_us() } else { 0 };
+            let start = POSITIONS * before_us as f64 / page.strip_span_us() as f64;
+            assert_eq!(thumb(&page), start, "{slug}");
             assert_thumb_advances(&mut page);
 
             page.act(Action::SeekTime(0));

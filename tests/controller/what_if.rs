@@ -10,6 +10,7 @@ use presenter::controller::extra_work::next_work;
 pub fn staged(lesson: &str, id: &str, nodes: Option<u16>, params: &[(&str, i64)]) -> Page {
     let mut page = Page::of_sandbox(lesson);
     page.act(Action::Algorithm(id.to_owned()));
+    page.send_customers_away();
     if let Some(nodes) = nodes {
         page.act(Action::Set(Setting::Nodes(nodes)));
     }
@@ -60,7 +61,7 @@ fn seven_nodes_survive_three_crashes_with_raft_and_two_with_pbft() {
 #[test]
 fn quorums_of_two_among_five_copies_miss_the_readers_write() {
     let mut page = staged("04", "leaderless", None, &[("n", 5)]);
-    assert_eq!(page.setup_title().unwrap(), "5 nodes · N = 5");
+    assert_eq!(page.setup_title().unwrap(), "5 nodes · N = 5 · no customers");
     make(&mut page, Choice::Partition(vec![0, 0, 1, 1, 1]));
     ask(&mut page, 0, "write", vec![Argument::Text("X".to_owned())]);
     ask(&mut page, 4, "read", Vec::new());

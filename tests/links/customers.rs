@@ -2,8 +2,9 @@
 
 use super::{ELECTIONS, replayed};
 use faultline::scenario::{Scenario, link};
+use faultline::sim::customers::{Leg, Visit};
 use faultline::sim::timeline::Entry;
-use faultline::sim::{Choice, Customers, Intervention, Position, Regions};
+use faultline::sim::{Choice, Customers, Intervention, NodeId, Position, Regions};
 use faultline::topics::TOPICS;
 
 const GOLDEN: &str = include_str!("../golden/links-v9-customers.txt");
@@ -47,4 +48,13 @@ fn customers_that_are_out_of_range_are_refused_with_the_reason() {
         let refusal = link::decode(&link::encode(&scenario).unwrap(), TOPICS).unwrap_err();
         assert!(refusal.to_string().contains(why), "{refusal}");
     }
+}
+
+#[test]
+fn a_link_cannot_make_a_customers_step() {
+    let mut scenario = first_region_apart();
+    let visit = Visit { place: 0, k: 0, writes: Some(1), leg: Leg::Reaches(NodeId(0)) };
+    scenario.journal[0].what = Intervention::Do(Choice::Customer(visit));
+    let refusal = link::decode(&link::encode(&scenario).unwrap(), TOPICS).unwrap_err();
+    assert!(refusal.to_string().contains("customers ask by themselves"), "{refusal}");
 }

@@ -228,7 +228,9 @@ mod tests {
 
     #[test]
     fn everything_that_can_be_done_has_one_row_and_each_row_a_tool() {
-        let choices = each::<Choice>().into_iter();
+        // Only the clock makes a customer's steps: a journal with one is refused.
+        let choices =
+            each::<Choice>().into_iter().filter(|choice| !matches!(choice, Choice::Customer(_)));
         let scripted = choices.clone().map(|choice| Intervention::Scripted(choice, Vec::new()));
         let all: Vec<_> =
             each().into_iter().chain(choices.map(Intervention::Do)).chain(scripted).collect();

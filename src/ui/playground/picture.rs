@@ -162,8 +162,7 @@ pub fn view(
                 { promise::with_question(state, act) }
             </div>
             <div class="picture-body" data-picture="" data-hurried={state.session().is_hurried().then_some("")}>{ drawing }<key="other">{ for other_stage }</></div>
-            if panels.split.is_none() { { meters::view(state) } }
-            { customers::strip(state, act) }
+            if panels.split.is_none() { { meters::view(state) }{ customers::strip(state, act) } }
         </div>
     }
 }

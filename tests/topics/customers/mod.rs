@@ -236,7 +236,7 @@ fn customers_show_what_a_rule_protects() {
     let slow = Conditions::faultless(Latency::Exponential(1_000, 60_000));
     let cases = [
         (run("replicated-register").network(slow).without(&["write_back"]), "linearizable"),
-        (run("replicated-register").without(&["ask_first"]), "linearizable"),
+        (run("replicated-register").network(slow).without(&["ask_first"]), "linearizable"),
         (run("chain").without(&["complete"]), "reads-go-forward"),
         (review_cluster().set("reads", "memory").at(5_000, partition(&EAST_APART)), "linearizable"),
     ];

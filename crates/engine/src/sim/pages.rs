@@ -102,7 +102,7 @@ impl<T: Clone> Pages<T> {
         Rc::make_mut(page).get_mut(index % PAGE)
     }
 
-    /// Keeps at most so many items.
+    /// Keeps at most this many items.
     pub fn truncate(&mut self, len: usize) {
         if len >= self.len() {
             return;

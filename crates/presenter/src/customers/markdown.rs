@@ -10,6 +10,7 @@ use crate::words::{self, count};
 use engine::sim::customers::POLICY;
 use engine::sim::tuning::Size;
 use engine::sim::{Conditions, Params, Scope, Timeline, capital, list};
+use scenario::compare::Difference;
 use scenario::customers::{duration, duration_ms};
 use scenario::review::Reviewed;
 use std::fmt::Write;
@@ -23,8 +24,17 @@ pub fn review(asking: &Asking, reviewed: &Reviewed, address: &str) -> Option<Str
     let timeline = asking.began.timeline().ok()?;
     let [own, other] = asking.names.each_ref().map(|name| escaped(name));
 
-    let mut text = format!("## {}: {own} vs. {other}\n\n", escaped(entry.name));
-    for (topic, words) in setup(&timeline) {
+    let (store, stores) = match asking.difference {
+        Difference::Algorithm(_) => {
+            let second = asking.difference.other(&asking.began, &[]).ok()?.scenario;
+            let both =
+                [(entry.name, &timeline), (second.entry().ok()?.name, &second.timeline().ok()?)];
+            (String::new(), both.map(|(name, run)| (name, model(run))).to_vec())
+        }
+        _ => (format!("{}: ", escaped(entry.name)), vec![("Store", model(&timeline))]),
+    };
+    let mut text = format!("## {store}{own} vs. {other}\n\n");
+    for (topic, words) in [stores, setup(&timeline)].concat() {
         let _ = writeln!(text, "- **{topic}:** {}", escaped(&words));
     }
 
@@ -34,13 +44,18 @@ pub fn review(asking: &Asking, reviewed: &Reviewed, address: &str) -> Option<Str
         let _ = writeln!(text, "| {} | {own} | {other} |", escaped(&row.name));
     }
 
-    let simplifications = entry.algorithm.store()?.simplifications;
     let _ = write!(
         text,
-        "\n{}\n\n**Customers.** {POLICY}\n\n**Simplifications.** {MODEL} {simplifications}\n\n[Replay it in Faultline](<{address}>)\n",
+        "\nBold is clearly worse. {}\n\n**Simplifications.** {MODEL} {POLICY}\n\n[Replay it in Faultline](<{address}>)\n",
         table::method(reviewed)
     );
     Some(text)
+}
+
+/// A store's settings, and what its model leaves out.
+fn model(timeline: &Timeline) -> String {
+    let store = timeline.setup().algorithm.store();
+    format!("{}. {}", settings(timeline), store.map_or("", |store| store.simplifications))
 }
 
 fn cell(figure: &Figure) -> String {
@@ -53,7 +68,7 @@ fn cell(figure: &Figure) -> String {
 fn setup(timeline: &Timeline) -> Vec<(&'static str, String)> {
     let world = timeline.clock().world();
     let params = world.params();
-    let mut lines = vec![("Cluster", cluster(timeline)), ("Settings", settings(timeline))];
+    let mut lines = vec![("Cluster", cluster(timeline)), ("Network", network(timeline))];
 
     lines.push(("Network", network(timeline)));
     if let Some(customers) = params.customers() {

@@ -61,8 +61,16 @@ pub fn rows(reviewed: &Reviewed) -> Vec<Row> {
         let outage_us = |got: &Got| got.outages_us.get(index).copied();
         rows.push(row(&format!("Longest outage, {place}{role}"), &outage_us, length));
     }
-    rows.push(row("Median answer", &|got| got.median_us, duration));
-    rows.push(row("99th percentile", &|got| got.p99_us, duration));
+
+    let mut waits = [
+        row("Median wait, if answered", &|got| got.median_us, duration),
+        row("99th percentile, if answered", &|got| got.p99_us, duration),
+    ];
+    // A setup that fails its slowest requests would look like the faster one.
+    if rows[0].figures.iter().any(|failed| failed.is_worse) {
+        waits.iter_mut().flat_map(|row| &mut row.figures).for_each(|wait| wait.is_worse = false);
+    }
+    rows.extend(waits);
     rows
 }
 
@@ -77,7 +85,8 @@ pub fn method(reviewed: &Reviewed) -> String {
 
     let mut words = format!(
         "Medians of {} seeds, with the 5th to 95th percentile. Each counts about {requests} requests, in the {span} from {start} on. \
-         A request fails if it is refused or unanswered. An outage lasts while all reads, or all writes, fail.",
+         A request fails if it is refused or unanswered. A wrong answer is a stale read, or a lost write. \
+         An outage lasts while all reads, or all writes, fail.",
         reviewed.seeds()
     );
     if reviewed.leaders_place.is_some() {

@@ -6,7 +6,7 @@ use engine::sim::account::{Failing, Fare, Grade, Totals};
 use lessons::story::Mood;
 use scenario::customers::{duration, duration_ms};
 
-/// A customer's mood, and its two lines on the stage: "No answer", "for 14 s".
+/// A customer's mood, and its two lines on the stage: "Not served", "for 14 s".
 pub fn fare(fare: Fare, now_us: u64) -> (Mood, &'static str, String) {
     match fare {
         Fare::New => (Mood::Calm, "Asks", String::new()),
@@ -20,7 +20,7 @@ pub fn fare(fare: Fare, now_us: u64) -> (Mood, &'static str, String) {
                 (Failing::Reads, _) => "Reads fail",
                 (Failing::Writes, _) => "Writes fail",
                 (Failing::All, Grade::Refused) => "Refused",
-                (Failing::All, _) => "No answer",
+                (Failing::All, _) => "Not served",
             };
             (
                 Mood::Wronged,

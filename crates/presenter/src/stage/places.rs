@@ -76,10 +76,7 @@ impl Arrangement {
 
                 let x = share(column as f32 + (columns - groups.len()) as f32 / 2.0, columns);
                 let left = field.left + x * (field.width() - size.x);
-                // On a low stage, the button in the lower corner would lie on a row in the middle.
-                let is_low = rows.len() == 1 && field.height() < 2.0 * size.y;
-                let y = if is_low { 0.0 } else { share(row as f32, rows.len()) };
-                let top = field.top + y * (field.height() - size.y);
+                let top = field.top + share(row as f32, rows.len()) * (field.height() - size.y);
                 self.boxes.push(Area { left, top, right: left + size.x, bottom: top + size.y });
 
                 let first = Point::new(

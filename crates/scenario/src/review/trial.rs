@@ -12,7 +12,7 @@ use engine::sim::{Clock, Error, Intervention, NodeId, Setup, limits};
 const AFTER_FAULT_US: u64 = 20_000_000;
 const AFTER_REPAIR_US: u64 = 10_000_000;
 /// If a run has no leader yet when the first fault is due, it waits for one, in steps of this length and
-/// at most so many times. Otherwise a long timeout would be blamed for the first election.
+/// at most this many times. Otherwise a long timeout would be blamed for the first election.
 const WARM_UP_US: u64 = 500_000;
 const WARM_UPS_MAX: u64 = 240;
 

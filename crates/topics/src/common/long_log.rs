@@ -22,7 +22,7 @@ impl<T: Clone + Hash + PartialEq> LongLog<T> {
         }
     }
 
-    /// Keeps at most so many entries.
+    /// Keeps at most this many entries.
     pub fn truncate(&mut self, len: usize) {
         self.entries.truncate(len);
         self.digests.truncate(self.entries.len() / PAGE);

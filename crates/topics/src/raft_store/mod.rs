@@ -83,6 +83,8 @@ pub(crate) enum Disk {
 }
 
 #[derive(Clone, PartialEq, Hash, Debug)]
+// Most nodes are servers, and a box would cost a search one allocation for each state.
+#[allow(clippy::large_enum_variant)]
 pub(crate) enum Memory {
     Server(ServerMemory),
     Client(Client),

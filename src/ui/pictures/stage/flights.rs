@@ -13,6 +13,10 @@ const ROWS_MAX: usize = 60;
 
 /// The list and its button.
 pub fn view(ctx: &Context<Stage>, picture: &Picture, open: bool) -> Html {
+    // Among customers the count never rests, and the button would lie on one of them.
+    if !open && ctx.props().run.scenario.params.customers().is_some() {
+        return Html::default();
+    }
     let onkeydown = ctx.link().batch_callback(move |event: KeyboardEvent| {
         let closes = open && event.key() == "Escape";
         if closes {

@@ -151,16 +151,19 @@ fn choose(props: &PanelsProps) -> Html {
     if run.scenario.params.customers().is_some() {
         let review = Action::Compare(Comparing::Review(wanted));
         return html! {
-            <div class="compare-ask">
-                { pick("What is different", "", &names, chosen, onset) }
-                { value(props, wanted) }
-                <div class="menu-acts">
-                    <button class="btn btn-main" type="button" id="review-go" onclick={emits(act, review)}>{ "Compare" }</button>
-                    if props.split.is_none() {
-                        <button class="btn" type="button" id="compare-go" onclick={emits(act, begin)}>{ "Watch both" }</button>
-                    }
+            <>
+                <div class="compare-ask">
+                    { pick("What is different", "", &names, chosen, onset) }
+                    { value(props, wanted) }
+                    <div class="menu-acts">
+                        <button class="btn btn-main" type="button" id="review-go" onclick={emits(act, review)}>{ "Compare" }</button>
+                        if props.split.is_none() {
+                            <button class="btn" type="button" id="compare-go" onclick={emits(act, begin)}>{ "Watch both" }</button>
+                        }
+                    </div>
                 </div>
-            </div>
+                { note(help) }
+            </>
         };
     }
     html! {

@@ -21,7 +21,8 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::Element;
 use yew::prelude::*;
 
-const OUTDATED: &str = "Your run has changed since. Compare again to bring this up to date.";
+const OUTDATED: &str =
+    "Your run or your choice has changed since. Compare again to bring this up to date.";
 const BLOCKED: &str = "Your browser blocked the clipboard. Copy the text from here yourself.";
 /// How much of the run before its first fault the strips show, in microseconds.
 const BEFORE_US: u64 = 5_000_000;
@@ -38,6 +39,7 @@ pub fn view(props: &PanelsProps) -> Html {
     let began = &asking.began;
     let is_current = (began.nodes, &began.params, began.network)
         == (run.scenario.nodes, &run.scenario.params, run.scenario.network)
+        && props.compare.difference == Some(asking.difference)
         && began.journal == run.timeline().branch().journal;
     let seeds = reviewed.map_or(0, Reviewed::seeds);
 

@@ -70,6 +70,9 @@ impl Controller {
             }
             Comparing::Review(difference) => {
                 check_difference(&self.session.run.timeline.borrow(), difference)?;
+                if self.session.comparison.difference() != Some(difference) {
+                    self.session.comparison.end();
+                }
                 let order = self.session.comparison.review(&self.session.run, difference)?;
                 self.effects.push(Effect::Start(Worker::Count, order));
                 // The result takes the whole panel, and the worker can use the time.

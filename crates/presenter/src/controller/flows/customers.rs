@@ -17,6 +17,7 @@ use scenario::customers::visit_in_words;
 use scenario::{Bookmark, Scenario};
 use std::rc::Rc;
 
+const TITLE: &str = "Customers keep asking";
 const NOT_NOW: &str = "Regions and customers belong to free play. Leave this task first.";
 const NO_SUCH_SIZE: &str = "This algorithm can't run with that many nodes.";
 
@@ -172,7 +173,7 @@ impl OpenRun {
         }
         scenario.params.set_customers(Some(Customers::default()));
 
-        let mut run = OpenRun { source: self.source, ..Self::new(scenario, "", entry.summary)? };
+        let mut run = OpenRun { source: self.source, ..Self::new(scenario, TITLE, entry.summary)? };
         run.source.base = Some(Rc::clone(&run.scenario));
         Ok(run)
     }

@@ -287,7 +287,10 @@ impl Session {
     /// Whether the automatic speed is real time. What customers get is a matter of seconds, and no single
     /// message is its point.
     pub(super) fn plays_in_real_time(&self) -> bool {
-        self.has_customers() && self.view_state.speed == SPEED_AUTO && self.leader().is_none()
+        self.has_customers()
+            && self.view_state.speed == SPEED_AUTO
+            && self.leader().is_none()
+            && self.attempt().is_none()
     }
 
     fn open_attempt(&self) -> Option<&Attempt> {
@@ -334,13 +337,14 @@ impl Session {
     }
 
     /// The messages that are not routine. While the run waits, or plays at a fixed speed, none is.
-    /// Among customers all are, unless the reader has slowed time down.
+    /// Among customers all are, unless the reader has slowed time down, or an experiment leads.
     pub fn featured(&self) -> Option<Rc<BTreeSet<MessageId>>> {
         thread_local! {
             /// Pictures compare these by their address.
             static NONE: Rc<BTreeSet<MessageId>> = Rc::default();
         }
-        if self.has_customers() && self.view_state.speed >= SPEED_REAL_TIME {
+        let is_fast = self.has_customers() && self.view_state.speed >= SPEED_REAL_TIME;
+        if is_fast && self.attempt().is_none() {
             return Some(NONE.with(Rc::clone));
         }
         self.director

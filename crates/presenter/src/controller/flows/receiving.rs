@@ -85,7 +85,11 @@ impl Controller {
 
     /// The lesson's scenario of this name, if it has the run's algorithm. A link may name anything.
     fn base_scenario(&self, name: &str, run: &OpenRun) -> Option<Scenario> {
-        let (_, base) = lesson_scenario(&self.lesson, self.topic, name).ok()?;
+        let base = match run.scenario.params.customers() {
+            // The sandbox has given it without its script.
+            Some(_) => Rc::unwrap_or_clone(self.named(name).ok()?.scenario),
+            None => lesson_scenario(&self.lesson, self.topic, name).ok()?.1,
+        };
         (base.algorithm == run.scenario.algorithm).then_some(base)
     }
 

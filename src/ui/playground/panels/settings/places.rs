@@ -12,12 +12,11 @@ use presenter::units::Unit;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-const CUSTOMERS: &str =
-    "One lives in each region, or beside each node, and keeps reading and writing.";
+const CUSTOMERS: &str = "One lives in each region, or beside each node, and keeps reading and writing. The rate is that of all together.";
 const REGIONS: &str =
     "How many nodes each region has. Press a region's name to cut it off or crash it.";
 
-/// The choice of a layout, the latency between its regions, and the switch of the customers.
+/// The choice of a layout, the latency between its regions, and the customers' switch and rate.
 pub fn main(run: &Run, act: &Callback<Action>) -> Html {
     let params = &run.scenario.params;
     let switched = act.reform(|is_on: bool| Action::Customers(is_on.then(Customers::default)));
@@ -28,6 +27,7 @@ pub fn main(run: &Run, act: &Callback<Action>) -> Html {
                 { delay("Latency between regions", regions.between_us, change(regions, act, |regions, us| regions.between_us = us)) }
             }
             { switch("Customers keep asking", CUSTOMERS, params.customers().is_some(), None, switched) }
+            { for params.customers().map(|customers| rate(customers, act)) }
         </>
     }
 }
@@ -110,14 +110,21 @@ fn name(regions: &Regions, index: usize, act: &Callback<Action>) -> Html {
     }
 }
 
+fn rate(customers: Customers, act: &Callback<Action>) -> Html {
+    let onset = act.reform(move |rate: i64| {
+        Action::Customers(Some(Customers { per_s: rate as u16, ..customers }))
+    });
+    html! {
+        <Slider label="Requests a second" value={i64::from(customers.per_s)} min={i64::from(*RATE.start())} max={i64::from(*RATE.end())} step={1} {onset}/>
+    }
+}
+
 fn load(customers: Customers, act: &Callback<Action>) -> Html {
     let set = |with: fn(Customers, i64) -> Customers| {
         act.reform(move |value| Action::Customers(Some(with(customers, value))))
     };
     html! {
         <>
-            <Slider label="Requests a second, in all" value={i64::from(customers.per_s)} min={i64::from(*RATE.start())} max={i64::from(*RATE.end())} step={1}
-                onset={set(|customers, rate| Customers { per_s: rate as u16, ..customers })}/>
             <Slider label="Share of reads" value={i64::from(customers.read_percent)} min={0} max={100} step={1} unit={Unit::labeled("%")}
                 onset={set(|customers, share| Customers { read_percent: share as u8, ..customers })}/>
             <Slider label="Customer's timeout" value={i64::from(customers.timeout_ms)} min={i64::from(*TIMEOUT_MS.start())} max={i64::from(*TIMEOUT_MS.end())} step={1} unit={Unit::labeled("ms")}

@@ -13,7 +13,8 @@ pub const STORE: Store = Store {
     keeping: Keeping::Latest { any_copy },
     facts: &[],
     replaced: &["measure"],
-    simplifications: "The store holds one value, on the first N nodes, and the later timestamp wins. \
+    simplifications: "The replicas are the first N nodes, in whichever regions those are. \
+        They hold one value, and the later timestamp wins. \
         A write that too few replicas confirm gets no answer, and stays on those that have it.",
 };
 
