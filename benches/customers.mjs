@@ -5,7 +5,7 @@
 //   node benches/customers.mjs
 
 import { LAPTOP, readerTest } from '../tests/e2e/harness.mjs';
-import { openAllSettings, openLesson, opened } from '../tests/e2e/lesson.mjs';
+import { now, openLesson, openTool, opened } from '../tests/e2e/lesson.mjs';
 
 /** @typedef {Parameters<typeof openLesson>[0]} Page */
 
@@ -49,7 +49,7 @@ async function type(page, label, value) {
  */
 async function openBusyStore(page, sandbox, store) {
   await openLesson(page, `#a=${store}`, `sandbox/${sandbox}/`);
-  await openAllSettings(page);
+  await openTool(page, 'Settings');
   await page.getByRole('combobox', { name: 'Regions' }).selectOption({ label: '2 + 2 + 1' });
   await type(page, 'Requests a second', 100);
   await opened(page);
@@ -64,19 +64,21 @@ for (const [sandbox, store] of STORES) {
     console.log(`${store}: ${Math.round((1000 * frames) / ms)} frames/s`);
   });
 
-  readerTest(`${store}: length`, { viewport: LAPTOP }, async (/** @type {Page} */ page) => {
-    /** @type {number[]} */
-    const times = [];
-    for (const seconds of LENGTHS) {
-      await page.goto('about:blank');
+  /** @type {number[]} */
+  const times = [];
+  for (const seconds of LENGTHS) {
+    readerTest(`${store}: ${seconds} s`, { viewport: LAPTOP }, async (/** @type {Page} */ page) => {
       await openBusyStore(page, sandbox, store);
       const began = performance.now();
       await type(page, 'Pause at second', seconds);
-      await page.locator(`.scrub input[data-us="${seconds * 1e6}"]`).waitFor({ state: 'attached' });
-      times.push(Math.round(performance.now() - began));
-    }
-    console.log(`${store}: ${times.join(' and ')} ms for ${LENGTHS.join(' and ')} s, ${(times[1] / times[0]).toFixed(1)} times as long`);
-  });
+      // One press plays for at most a second.
+      while ((await now(page)) < seconds * 1e6) await page.keyboard.press('Enter');
+
+      const ms = Math.round(performance.now() - began);
+      times.push(ms);
+      console.log(`${store}: ${ms} ms for ${seconds} s, ${(ms / times[0]).toFixed(1)} times the first`);
+    });
+  }
 }
 
 readerTest('review', { viewport: LAPTOP }, async (/** @type {Page} */ page) => {

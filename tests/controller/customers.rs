@@ -118,6 +118,7 @@ fn a_reload_and_a_link_bring_back_what_the_customers_got() {
         assert_eq!(other.session().run.scenario.params, page.session().run.scenario.params);
         assert_eq!(totals(&other), totals(&page));
     }
+    assert_eq!(reloaded(&page).setup_title(), page.setup_title());
 }
 
 #[test]

@@ -141,8 +141,8 @@ fn play_does_not_discard_a_run_that_is_over() {
 #[test]
 fn extra_requests_are_told_spare_the_readers_value_and_can_be_turned_off() {
     let after_crash = |prepare: &dyn Fn(&mut Page)| {
-        let mut page = Page::of("04");
-        page.act(Action::Algorithm("leaderless".to_owned()));
+        let mut page = sandbox("04", "leaderless");
+        page.send_customers_away();
         page.play(60_000.0);
         prepare(&mut page);
         make(&mut page, Choice::Crash(NodeId(0)));

@@ -222,7 +222,7 @@ impl Page {
         self.tell(Input::Act(action));
     }
 
-    /// Leaves a store in the sandbox to the reader's own requests.
+    /// Leaves a store in the sandbox to its script, and to the reader's own requests.
     pub fn send_customers_away(&mut self) {
         if self.session().has_customers() {
             self.act(Action::Customers(None));

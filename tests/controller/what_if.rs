@@ -61,7 +61,7 @@ fn seven_nodes_survive_three_crashes_with_raft_and_two_with_pbft() {
 #[test]
 fn quorums_of_two_among_five_copies_miss_the_readers_write() {
     let mut page = staged("04", "leaderless", None, &[("n", 5)]);
-    assert_eq!(page.setup_title().unwrap(), "5 nodes · N = 5 · no customers");
+    assert_eq!(page.setup_title().unwrap(), "5 nodes · N = 5");
     make(&mut page, Choice::Partition(vec![0, 0, 1, 1, 1]));
     ask(&mut page, 0, "write", vec![Argument::Text("X".to_owned())]);
     ask(&mut page, 4, "read", Vec::new());

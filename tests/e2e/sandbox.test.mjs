@@ -69,7 +69,7 @@ readerTest.slow('on a phone a comparison that begins far down the sandbox brings
   await page.goto(SANDBOX);
   await live(page);
   await openTool(page, 'Compare');
-  await control(page, 'Run side by side').tap();
+  await control(page, 'Watch both').tap();
   await assertStageInView(page);
 });
 

@@ -49,7 +49,7 @@ fn another_read_quorum_meets_the_same_cut_write_and_read() {
 
     set(&mut page, "r", 4);
     assert_eq!((moves(&page), page.session().run.now_us()), (made, now_us));
-    assert_eq!(page.setup_title().unwrap(), "5 nodes · N = 5 · R = 4 · no customers");
+    assert_eq!(page.setup_title().unwrap(), "5 nodes · N = 5 · R = 4");
     assert!(!has_missed_write(&page) && page.notice().is_none(), "{:?}", page.notice());
 
     set(&mut page, "r", 2);
@@ -78,7 +78,7 @@ fn reset_gives_a_clean_run_with_the_new_number_and_the_old_run_stays_on_offer() 
     set(&mut page, "r", 4);
     page.act(Action::Reset);
     assert_eq!((moves(&page), page.session().run.now_us()), (Vec::new(), 0));
-    assert_eq!(page.setup_title().unwrap(), "5 nodes · N = 5 · R = 4 · no customers");
+    assert_eq!(page.setup_title().unwrap(), "5 nodes · N = 5 · R = 4");
 }
 
 #[test]

@@ -89,6 +89,16 @@ fn a_healthy_store_serves_every_request_and_does_not_wait() {
 }
 
 #[test]
+fn every_store_keeps_up_with_the_highest_rate_between_regions() {
+    for id in STORES {
+        let busy = run(id).regions(&[2, 2, 1]).customers(100, 20);
+        let [early, late] = [4, 12].map(|seconds| account(&busy.play_s(seconds)).totals().clone());
+        assert_eq!(early.failed(), late.failed(), "{id}");
+        assert!(late.of(Grade::Slow) - early.of(Grade::Slow) < 100, "{id}: {late:?}");
+    }
+}
+
+#[test]
 fn the_same_seed_makes_the_same_requests_whatever_the_faults_and_each_write_has_its_own_value() {
     let requests = |run: &Run| {
         let mut first = Vec::<(u64, u8, u32, Option<u32>)>::new();

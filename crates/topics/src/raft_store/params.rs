@@ -6,9 +6,6 @@ use crate::leader_election::raft::{self, Raft};
 use engine::sim::tuning::{Changed, SIZE, Settings};
 use engine::sim::{Params, Protocol, Tuning, params};
 
-/// The entries in one message while customers ask. Raft's usual eight can't keep up between regions.
-const CUSTOMERS_BATCH: i64 = 64;
-
 params! {
     /// What a leader does before it answers a read: nothing, look at its lease, ask a majority
     /// whether it still leads, or commit the read as an entry.
@@ -92,7 +89,7 @@ pub fn of_raft(params: &Params) -> Params {
     of_raft.set(raft::NOOP_ON_ELECTION.index(), 1);
     of_raft.set(raft::CHECK_QUORUM.index(), params.on(CHECK_QUORUM).into());
     if params.customers().is_some() {
-        of_raft.set(raft::params::BATCH_ENTRIES.index(), CUSTOMERS_BATCH);
+        of_raft.set(raft::params::BATCH_ENTRIES.index(), raft::params::CUSTOMERS_BATCH.into());
     }
     for (ours, theirs) in [
         (ELECTION_TIMEOUT_MIN, raft::params::ELECTION_TIMEOUT_MIN),

@@ -53,23 +53,16 @@ pub fn Strip(StripProps { run, span_us, offers_review, act }: &StripProps) -> Ht
 
     let rows = marks::rows(all.strip(), 0, *span_us);
     let needle = world.now_us() as f64 / *span_us as f64;
-    let line = |class: &'static str, name: String, cells: Vec<Cell>| {
-        let drawn = row(&cells, Some(needle));
-        let label = format!("{name}: go to a request");
-        html! {
-            <div {class}>
-                <span>{ name }</span>
-                <button type="button" aria-label={label} onclick={on_press(cells, world.steps(), act)}>{ drawn }</button>
-            </div>
-        }
-    };
-    let merged = line("served-row served-all", "All places".to_owned(), marks::merged(&rows));
+    let merged = marks::merged(&rows);
+    let all =
+        html! { <span class="served-row served-all"><span/>{ row(&merged, Some(needle)) }</span> };
     let count = rows.len();
-    let each = world.places().into_iter().zip(rows).map(|(place, cells)| {
-        let name =
-            if world.params().regions().is_some() { place.name } else { capital(&place.name) };
-        line("served-row", name, cells)
-    });
+    let has_regions = world.params().regions().is_some();
+    let each = Html::from_iter(world.places().into_iter().zip(&rows).enumerate().map(|(index, (place, cells))| {
+        let name = if has_regions { place.name } else { capital(&place.name) };
+        html! { <span class="served-row" data-row={index.to_string()}><span>{ name }</span>{ row(cells, Some(needle)) }</span> }
+    }));
+    let onclick = on_press(rows, merged, world.steps(), act);
 
     let (lead, clauses) = words::totals(so_far.totals());
     let last = clauses.len().saturating_sub(1);
@@ -78,8 +71,8 @@ pub fn Strip(StripProps { run, span_us, offers_review, act }: &StripProps) -> Ht
     });
     html! {
         <div class="served" role="group" aria-label="What the customers got" data-many={(count > 3).then_some("")} ref={root}>
-            { merged }
-            { for each }
+            // A row alone would be too low for a target.
+            <button class="served-rows" type="button" {onclick}>{ all }{ each }<span class="sr-only">{ "Go to a request" }</span></button>
             <div class="served-foot">
                 <p class="served-totals num">{ lead }{ for clauses }</p>
                 if *offers_review {
@@ -90,15 +83,23 @@ pub fn Strip(StripProps { run, span_us, offers_review, act }: &StripProps) -> Ht
     }
 }
 
-/// A pointer goes to the request under it, and a key to the next change in the row.
-fn on_press(cells: Vec<Cell>, steps: u64, act: &Callback<Action>) -> Callback<MouseEvent> {
+/// A pointer goes to the request under it, and a key to the next change in any row.
+fn on_press(
+    rows: Vec<Vec<Cell>>,
+    merged: Vec<Cell>,
+    steps: u64,
+    act: &Callback<Action>,
+) -> Callback<MouseEvent> {
     let step = move |event: &MouseEvent| {
         if event.detail() == 0 {
-            return marks::next_change(&cells, steps);
+            return marks::next_change(&merged, steps);
         }
-        let button = event.target_dyn_into::<Element>()?.closest("button").ok()??;
-        let bounds = button.get_bounding_client_rect();
-        marks::pressed(&cells, (f64::from(event.client_x()) - bounds.left()) / bounds.width())
+        let line = event.target_dyn_into::<Element>()?.closest(".served-row").ok()??;
+        let own =
+            line.get_attribute("data-row").and_then(|index| rows.get(index.parse::<usize>().ok()?));
+        let bounds = line.last_element_child()?.get_bounding_client_rect();
+        let share = (f64::from(event.client_x()) - bounds.left()) / bounds.width();
+        marks::pressed(own.unwrap_or(&merged), share)
     };
     let act = act.clone();
     Callback::from(move |event| {

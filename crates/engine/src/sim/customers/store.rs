@@ -23,7 +23,7 @@ pub struct Store {
     /// The facts that a run with customers records. The record keeps each, so none may be about a single
     /// request.
     pub facts: &'static [&'static str],
-    /// The params of its own steady clients. They have no effect while customers are on.
+    /// The params that have no effect while customers are on, such as those of its own steady clients.
     pub replaced: &'static [&'static str],
     /// What the model leaves out that a design review should know, in whole sentences.
     pub simplifications: &'static str,

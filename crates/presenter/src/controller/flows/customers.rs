@@ -45,6 +45,13 @@ impl Controller {
         let mut setup = self.session.run.own_setup();
         let is_turned_on = customers.is_some() && setup.params.customers().is_none();
         setup.params.set_customers(customers);
+        if self.views.is_sandbox && self.has_free_setup() {
+            // Without customers, the preset's script has to do the asking.
+            let name = self.session.run.source.base_name();
+            let base = name.and_then(|name| self.as_page_gives(name, customers.is_some()));
+            let source = &mut self.session.run.source;
+            source.base = base.map(Rc::new).or(source.base.take());
+        }
         self.set_places(setup)?;
         // The reader has asked to see them ask.
         if is_turned_on && self.session.open_tool().is_none() {

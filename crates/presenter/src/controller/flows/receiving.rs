@@ -85,12 +85,16 @@ impl Controller {
 
     /// The lesson's scenario of this name, if it has the run's algorithm. A link may name anything.
     fn base_scenario(&self, name: &str, run: &OpenRun) -> Option<Scenario> {
-        let base = match run.scenario.params.customers() {
-            // The sandbox has given it without its script.
-            Some(_) => Rc::unwrap_or_clone(self.named(name).ok()?.scenario),
-            None => lesson_scenario(&self.lesson, self.topic, name).ok()?.1,
-        };
+        let base = self.as_page_gives(name, run.scenario.params.customers().is_some())?;
         (base.algorithm == run.scenario.algorithm).then_some(base)
+    }
+
+    /// A scenario of the lesson. With customers, the sandbox gives it without its script.
+    pub(super) fn as_page_gives(&self, name: &str, has_customers: bool) -> Option<Scenario> {
+        Some(match has_customers {
+            true => Rc::unwrap_or_clone(self.named(name).ok()?.scenario),
+            false => lesson_scenario(&self.lesson, self.topic, name).ok()?.1,
+        })
     }
 
     fn starts_as(&self, name: &str, run: &OpenRun) -> bool {

@@ -6,7 +6,7 @@
 use super::opening::OldRun;
 use crate::action::{SPEEDS, Tab};
 use crate::controller::kept::{Aside, Kept, KeptRun};
-use crate::controller::open_run::{OpenRun, lesson_scenario};
+use crate::controller::open_run::OpenRun;
 use crate::controller::replay::{Replay, notice};
 use crate::controller::source::OpenedBy;
 use crate::controller::{Controller, Done, Effect, Place, Places, Session, TextPart};
@@ -123,7 +123,8 @@ impl Controller {
 
         // If an update has changed the scenario, the run is no longer the lesson's.
         if let Some(origin) = &run.source.origin
-            && let Ok((_, base)) = lesson_scenario(&self.lesson, self.topic, &origin.scenario)
+            && let Some(base) =
+                self.as_page_gives(&origin.scenario, run.scenario.params.customers().is_some())
             && kept.base.as_deref().and_then(|text| self.decode(text)).as_ref() == Some(&base)
         {
             run.source.name.clone_from(&kept.name);

@@ -181,3 +181,12 @@ pub fn on_disk_at_start(params: &Params, node: usize) -> (Term, Vec<Entry>) {
 fn figure_7_value(index: Index, term: Term) -> u32 {
     term * 10 + index % 10
 }
+
+/// The entries in one message while customers ask. The usual eight can't keep up between regions.
+pub const CUSTOMERS_BATCH: u8 = 64;
+
+/// The most entries that one AppendEntries carries.
+pub fn batch(params: &Params) -> usize {
+    let usual = params.count(BATCH_ENTRIES) as usize;
+    params.customers().map_or(usual, |_| CUSTOMERS_BATCH.into())
+}

@@ -5,7 +5,7 @@ use crate::leader_election::raft::log::{Entry, Index, Op, Term};
 use crate::leader_election::raft::members::Members;
 use crate::leader_election::raft::message::{Appended, Message, range};
 use crate::leader_election::raft::params::{
-    self, BATCH_ENTRIES, CHECK_QUORUM, COMMIT_ONLY_CURRENT_TERM, Command, HEARTBEAT,
+    self, CHECK_QUORUM, COMMIT_ONLY_CURRENT_TERM, Command, HEARTBEAT,
 };
 use crate::leader_election::raft::state::{Leadership, Progress, Standing};
 use crate::leader_election::raft::{Cx, This, Timer};
@@ -91,7 +91,7 @@ pub fn send_append(node: &This<'_>, peer: NodeId, cx: &mut Cx<'_>) {
         term,
         prev_log_index,
         prev_log_term: log.term_at(prev_log_index).unwrap_or(0),
-        entries: log.slice(progress.next_index, cx.params().count(BATCH_ENTRIES) as usize),
+        entries: log.slice(progress.next_index, params::batch(cx.params())),
         leader_commit: node.volatile.commit_index,
     };
     cx.send(peer, message);

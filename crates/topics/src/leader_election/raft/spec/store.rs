@@ -22,9 +22,9 @@ pub const STORE: Store = Store {
         },
     },
     facts: &["leader-elected", "leader-crashed", "two-leaders", "leader-lost-quorum"],
-    replaced: &[],
+    replaced: &["batch_entries"],
     simplifications: "The store holds one value, and reads go through the log. \
-        A follower gets one message's worth of new entries in each round trip.",
+        A follower gets at most 64 new entries in each round trip.",
 };
 
 /// The running leader of the latest term, unless one of the `disks` has an entry of a later one.
