@@ -60,6 +60,12 @@ readerTest.release('a review in the text is computed again, and its Markdown has
   for (const cells of stated) assert.ok(plain.includes(`| ${cells.join(' | ').replaceAll(/\s/g, ' ')} |`), `${cells}\n${plain}`);
 });
 
+readerTest.slow('a review that is run from the text comes into view', { viewport: { width: 1280, height: 550 } }, async (page) => {
+  await openLesson(page, '', DIVE);
+  await page.getByRole('link', { name: 'Run this comparison', exact: true }).click();
+  await page.locator('.helps-strips').click();
+});
+
 readerTest.slow('a phone has one row for all places, and nothing overflows', TOUCH, async (page) => {
   await openLesson(page, '', 'sandbox/01-cap-theorem/');
   await playUntil(page, 'all are served', async () => (await page.locator('.customer[data-mood=served]').count()) === 3);

@@ -1,6 +1,6 @@
 //! The one way to open a run: make its session, and hand that to [`Controller::open`].
 
-use crate::action::{Comparing, Exploring};
+use crate::action::{Comparing, Exploring, Tab};
 use crate::controller::experiment::{Attempt, Cause};
 use crate::controller::open_run::OpenRun;
 use crate::controller::player::Trigger;
@@ -164,7 +164,10 @@ impl Controller {
             self.explore(Exploring::Start)?;
         }
         compares.map_or(Ok(()), |difference| self.begin_comparison(difference))?;
-        reviews.map_or(Ok(()), |difference| self.compare(Comparing::Review(difference)))?;
+        if let Some(difference) = reviews {
+            self.open_tab(Tab::Compare);
+            self.compare(Comparing::Review(difference))?;
+        }
         resumes.map_or(Ok(()), |kept| self.finish_resuming(*kept))
     }
 
