@@ -4,8 +4,18 @@ use presenter::stage::geometry::Area;
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::path::Path;
 
-const STYLES: [&str; 10] = [
-    "base", "tones", "stage", "marks", "drawings", "bits", "pictures", "plots", "rounds", "systems",
+const STYLES: [&str; 11] = [
+    "base",
+    "tones",
+    "stage",
+    "marks",
+    "drawings",
+    "bits",
+    "pictures",
+    "plots",
+    "rounds",
+    "systems",
+    "customers",
 ];
 
 /// Writes a stage to `target/tmp/legible`, and returns the file's name.

@@ -11,7 +11,7 @@ pub const NAME: f32 = 26.0;
 /// See [`NAME`].
 pub const CUSTOMER: f32 = 34.0;
 /// The margin around the cards in a box, and around the boxes.
-const PADDING: f32 = 7.0;
+const PADDING: f32 = 8.0;
 /// The least width of a box, for a customer's words.
 const WIDTH_MIN: f32 = 116.0;
 /// The least gap between two boxes, side by side and above each other.

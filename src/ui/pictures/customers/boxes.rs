@@ -12,6 +12,8 @@ use presenter::stage::geometry::{Area, Point};
 use presenter::stage::places::{CUSTOMER, NAME};
 use yew::prelude::*;
 
+/// The classes of a customer's words.
+const WORDS: &str = "customer-words note-start";
 /// The font size of a name, and of a customer's words.
 const LETTERS: (f32, f32) = (15.0, 13.0);
 /// What a name leaves of its line, for the margins and the menu's sign.
@@ -39,7 +41,11 @@ pub fn view(run: &Run, arranged: &Arrangement) -> Html {
 
 fn label(name: &str, area: &Area) -> Html {
     let size = LETTERS.0.min((area.width() - BESIDE_NAME) / text_width(name, 1.0));
-    sized_text("place-name", [area.left + 10.0, area.top + NAME - 8.0, size], name.to_owned())
+    sized_text(
+        "place-name note-start",
+        [area.left + 10.0, area.top + NAME - 8.0, size],
+        name.to_owned(),
+    )
 }
 
 fn customer(service: &Service, place: &str, area: &Area, now_us: u64) -> Html {
@@ -52,10 +58,10 @@ fn customer(service: &Service, place: &str, area: &Area, now_us: u64) -> Html {
         <g class="customer" data-mood={mood.name()} role="img" aria-label={format!("The customer of {place}: {words}")}>
             { figure(Figure::Person, middle, 26.0) }
             if fits_one_line {
-                { sized_text("customer-words", [left, middle.y + 5.0, LETTERS.1], words) }
+                { sized_text(WORDS, [left, middle.y + 5.0, LETTERS.1], words) }
             } else {
-                { sized_text("customer-words", [left, middle.y - 2.0, LETTERS.1], what) }
-                { sized_text("customer-words", [left, middle.y + 12.0, LETTERS.1], detail) }
+                { sized_text(WORDS, [left, middle.y - 2.0, LETTERS.1], what) }
+                { sized_text(WORDS, [left, middle.y + 12.0, LETTERS.1], detail) }
             }
         </g>
     }

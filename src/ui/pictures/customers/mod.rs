@@ -39,9 +39,6 @@ fn once_loaded(class: &'static str, view: impl Fn(&'static Table) -> Html + 'sta
 
 /// The boxes that the nodes stand in, with their names and customers, as a layer of the stage.
 pub fn boxes(run: &Run, arranged: &Rc<Arrangement>) -> Html {
-    if arranged.boxes.is_empty() {
-        return Html::default();
-    }
     let run = run.clone();
     let arranged = Rc::clone(arranged);
     once_loaded("sr-only", move |table| (table.boxes)(&run, &arranged))

@@ -44,13 +44,18 @@ pub fn view(pen: &Pen<'_>, spots: &[Spot], moving: &Moving) -> Html {
 
 fn ground(pen: &Pen<'_>) -> Html {
     let arranged = &*pen.picture.key.arranged;
+    let has_boxes = !arranged.boxes.is_empty();
     html! {
         <>
             { for table::ground(arranged, pen.scene) }
-            { customers::boxes(&pen.picture.key.run, &pen.picture.key.arranged) }
             { region::view(&pen.scene.regions, arranged) }
-            { subjects(pen.picture) }
+            if !has_boxes { { subjects(pen.picture) } }
             { link::view(&pen.picture.links, arranged.names) }
+            // Wires pass behind the boxes, and so behind their words.
+            if has_boxes {
+                { customers::boxes(&pen.picture.key.run, &pen.picture.key.arranged) }
+                { subjects(pen.picture) }
+            }
             { drawing::on_floor(pen) }
             { cut::view(arranged, pen.scene) }
             { drawing::on_links(pen) }
