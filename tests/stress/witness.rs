@@ -102,6 +102,16 @@ impl Seen {
         (0..world.nodes()).any(|node| calls.iter().any(|call| is_served(NodeId(node), call)))
     }
 
+    /// Whether it is a store that is whole again, and would carry out its last request if asked once more.
+    fn is_idle_and_healthy(&self) -> bool {
+        let world = self.run.clock().world();
+        let last = Vec::from_iter(world.operations().last().map(|last| last.call.clone()));
+        world.algorithm().store().is_some()
+            && !world.has_cuts()
+            && (0..world.nodes()).all(|node| world.status(NodeId(node)) == Status::Up)
+            && self.would_serve(&last, 0)
+    }
+
     /// What shows that the system has stopped doing the work that it does in `calm`.
     pub fn stopped(&self, calm: &Seen, entry: &Entry) -> Option<String> {
         let world = self.run.clock().world();
@@ -113,6 +123,7 @@ impl Seen {
                 && Some(asked_us) == last_us
                 && !is_gone(node)
                 && calm.requests().get(&node) == Some(&(asked_us, Some(true)))
+                && !self.is_idle_and_healthy()
             {
                 return Some(format!("{} never answers the last request", names.full(node)));
             }
