@@ -66,6 +66,19 @@ readerTest.slow('a review that is run from the text comes into view', { viewport
   await page.locator('.helps-strips').click();
 });
 
+readerTest.release('a lesson loads its customers only when the reader adds them', { viewport: LAPTOP }, async (page) => {
+  const fetched = [];
+  page.on('request', (request) => fetched.push(request.url()));
+  await openLesson(page);
+  await control(page, 'Crash').click();
+  await page.locator('#playground [data-target]').first().press('Enter');
+  await page.locator('#add-customers').waitFor();
+  assert.deepEqual(fetched.filter((address) => address.includes('customers')), []);
+
+  await page.locator('#add-customers').click();
+  await playUntil(page, 'all are served', async () => (await page.locator('.customer[data-mood=served]').count()) === 3);
+});
+
 readerTest.slow('a phone has one row for all places, and nothing overflows', TOUCH, async (page) => {
   await openLesson(page, '', 'sandbox/01-cap-theorem/');
   await playUntil(page, 'all are served', async () => (await page.locator('.customer[data-mood=served]').count()) === 3);

@@ -2,7 +2,7 @@
 //! It loads on first use.
 
 use super::{local_view, split_view, walkthrough};
-use crate::ui::widgets::on_demand::{Loaded, OnDemand};
+use crate::ui::widgets::on_demand::{OnDemand, loaded};
 use presenter::action::Action;
 use presenter::controller::Controller;
 use presenter::controller::comparison::SplitView;
@@ -32,11 +32,11 @@ thread_local! {
 /// What stands in their place and fetches them. It tells `on_loaded` when they are there.
 pub(super) fn stand_in(on_loaded: &Callback<()>) -> Html {
     let on_loaded = on_loaded.clone();
-    let view = Callback::from(move |_: &'static Guides| {
+    let view = loaded(&GUIDES, "pg-guides", move |_: &'static Guides| {
         on_loaded.emit(());
         Html::default()
     });
-    html! { <Loaded<Guides> key="guides" class="pg-guides" part={&GUIDES} {view}/> }
+    html! { <key="guides">{ view }</> }
 }
 
 /// Whether the playground has something to show that waits for them.

@@ -47,6 +47,7 @@ use crate::topics::Topic;
 use crate::ui::browser::sight::SightWatch;
 use crate::ui::browser::worker::Job;
 use crate::ui::browser::{assigned, keeping, memory, page};
+use crate::ui::pictures::customers::CUSTOMERS;
 use crate::ui::pictures::history;
 use crate::ui::widgets::markup::alert;
 use crate::ui::widgets::on_demand;
@@ -54,7 +55,9 @@ use gloo::events::EventListener;
 use gloo::render::{AnimationFrame, request_animation_frame};
 use panels::tools::TOOLS;
 use presenter::action::{Action, Editing, PhoneSheet, Walking};
-use presenter::controller::{Controller, Effect, ExternalRun, Input, NOT_LOADED, Worker, editor};
+use presenter::controller::{
+    Controller, Effect, ExternalRun, Input, NO_HOST, NOT_LOADED, Worker, editor,
+};
 use presenter::run::Run;
 use start::{HiddenBody, Prepared};
 use std::rc::Rc;
@@ -154,6 +157,14 @@ async fn once_moves_are_loaded(selection: Action) -> Input {
     match on_demand::load(&MOVES).await {
         Some(_) => Input::Act(selection),
         None => Input::Act(Action::Notice(Some(editor::NOT_LOADED.to_owned()))),
+    }
+}
+
+/// The same for turning on regions or customers.
+async fn once_customers_are_loaded(action: Action) -> Input {
+    match on_demand::load(&CUSTOMERS).await {
+        Some(_) => Input::Act(action),
+        None => Input::Act(Action::Notice(Some(NO_HOST.to_owned()))),
     }
 }
 
@@ -269,7 +280,14 @@ impl Component for Playground {
         }
         env.explainer = TOOLS.get().loaded().map(|tools| tools.explainer);
         env.editor = MOVES.get().loaded().map(|moves| moves.editor);
+        env.host = CUSTOMERS.get().loaded().map(|customers| customers.host);
         let input = match input {
+            Input::Act(action @ (Action::Customers(_) | Action::Regions(_)))
+                if env.host.is_none() =>
+            {
+                ctx.link().send_future(once_customers_are_loaded(action));
+                return false;
+            }
             Input::Act(selection @ Action::Edit(Editing::Select(_))) if env.editor.is_none() => {
                 ctx.link().send_future(once_moves_are_loaded(selection));
                 Input::Act(Action::Interrupt)

@@ -11,7 +11,7 @@ use crate::ui::pictures::stage::{Stage, StageProps, crowd};
 use crate::ui::pictures::verbs::{self, Drawn};
 use crate::ui::pictures::{customers, local_view, meters};
 use crate::ui::widgets::markup::{emits, note};
-use crate::ui::widgets::on_demand::Loaded;
+use crate::ui::widgets::on_demand::loaded;
 use presenter::action::{Action, PointerTool, Side, Tab, ViewState};
 use presenter::controller::{Controller, Overlay};
 use presenter::run::Run;
@@ -34,12 +34,18 @@ pub fn diagram(
     act: &Callback<Action>,
 ) -> Html {
     let props = DiagramProps { run, view_state, side, parted_us, act: act.clone() };
-    let view = Callback::from(move |Painter(paint): &'static Painter| paint(props.clone()));
-    html! { <Loaded<Painter> key="diagram" class="pg-diagram" part={&DIAGRAM} {view}/> }
+    let view = loaded(&DIAGRAM, "pg-diagram", move |Painter(paint): &'static Painter| {
+        paint(props.clone())
+    });
+    html! { <key="diagram">{ view }</> }
 }
 
 /// The diagram of the reader's run.
 pub fn own_diagram(state: &Controller, act: &Callback<Action>) -> Html {
+    // Hundreds of arrows would rush past, and take all of a frame's time.
+    if state.session().view_state.playing && state.session().hurries_messages() {
+        return html! { <div key="no-diagram" class="pg-diagram not-loaded">{ note("Pause, or slow down, to see the messages.") }</div> };
+    }
     diagram(state.session().run.handle(), state.session().view_state, (Side::Mine, None), act)
 }
 

@@ -56,39 +56,51 @@ pub fn waiting() -> Html {
     html! { <p class="loading" role="status">{ "Loading…" }</p> }
 }
 
-/// Properties of [`Loaded`].
-#[derive(Properties)]
-pub struct LoadedProps<T: 'static> {
-    /// The part that draws the view.
-    pub part: Part<T>,
-    /// Draws it.
-    pub view: Callback<&'static T, Html>,
-    /// The class of what stands in its place until then.
-    #[prop_or_default]
-    pub class: Option<&'static str>,
+/// A view that a part draws, or why it is not there yet. `class` is that of what stands in its place until
+/// then.
+pub fn loaded<T>(
+    part: Part<T>,
+    class: &'static str,
+    view: impl Fn(&'static T) -> Html + 'static,
+) -> Html {
+    let view = Callback::from(move |()| part.get().loaded().map(&view));
+    let fetch = Callback::from(move |()| -> Loading<()> {
+        Box::pin(async move { load(part).await.map(drop) })
+    });
+    placed(LoadedProps { part: std::ptr::from_ref(part).addr(), view, fetch, class })
 }
 
-impl<T> PartialEq for LoadedProps<T> {
-    fn eq(&self, other: &Self) -> bool {
-        self.view == other.view
-    }
+fn placed(props: LoadedProps) -> Html {
+    html! { <Loaded ..props/> }
 }
 
-/// A view that a part draws, or why it is not there yet.
+/// They don't name the part's type, so that all parts share one component's code.
+#[derive(Properties, PartialEq)]
+struct LoadedProps {
+    /// Tells the parts apart.
+    part: usize,
+    /// `None` until the part is in memory.
+    view: Callback<(), Option<Html>>,
+    fetch: Callback<(), Loading<()>>,
+    class: &'static str,
+}
+
 #[component]
-pub fn Loaded<T: 'static>(props: &LoadedProps<T>) -> Html {
+fn Loaded(props: &LoadedProps) -> Html {
     // Setting it renders again, whether or not it changes.
     let has_failed = use_state(|| false);
-    let (part, setter) = (props.part, has_failed.setter());
-    use_effect_with(*has_failed, move |has_failed| {
-        if !has_failed && part.get().loaded().is_none() {
+    let view = props.view.emit(());
+    let fetch = view.is_none().then(|| props.fetch.clone());
+    let setter = has_failed.setter();
+    use_effect_with((*has_failed, props.part), move |(has_failed, _)| {
+        if let Some(fetch) = fetch.filter(|_| !has_failed) {
             wasm_bindgen_futures::spawn_local(
-                async move { setter.set(load(part).await.is_none()) },
+                async move { setter.set(fetch.emit(()).await.is_none()) },
             );
         }
     });
-    if let Some(loaded) = part.get().loaded() {
-        return props.view.emit(loaded);
+    if let Some(view) = view {
+        return view;
     }
     html! {
         <div class={classes!("not-loaded", props.class)}>

@@ -126,10 +126,10 @@ impl Controller {
                 self.session.view_state.tool = PointerTool::Point;
                 self.intervene(interventions)?;
             }
-            Action::DoFor(faults, for_us) => self.cause_for(faults, for_us)?,
-            Action::SeekRequest(step) => self.seek_request(step)?,
-            Action::Customers(customers) => self.set_customers(customers)?,
-            Action::Regions(regions) => self.set_regions(regions)?,
+            Action::DoFor(faults, for_us) => (self.host()?.cause_for)(self, faults, for_us)?,
+            Action::SeekRequest(step) => (self.host()?.seek_request)(self, step)?,
+            Action::Customers(customers) => (self.host()?.set_customers)(self, customers)?,
+            Action::Regions(regions) => (self.host()?.set_regions)(self, regions)?,
             Action::PointerTool(tool) => self.aim(tool)?,
             Action::Set(setting) => self.set(setting)?,
             Action::ExtraRequests(is_on) => self.has_extra_requests = is_on,

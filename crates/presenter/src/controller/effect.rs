@@ -30,6 +30,8 @@ pub struct Environment {
     pub explainer: Option<&'static Explainer>,
     /// What plays edited runs. It loads in the same way.
     pub editor: Option<&'static Editor>,
+    /// What sets regions and customers. It loads in the same way.
+    pub host: Option<&'static super::Host>,
     /// Gets a last look at a run that leaves the stage, and may have reached its goal just then.
     pub observer: fn(&Controller),
 }
@@ -48,6 +50,10 @@ impl Default for Environment {
             editor: None,
             #[cfg(not(target_arch = "wasm32"))]
             editor: Some(&super::editor::EDITOR),
+            #[cfg(target_arch = "wasm32")]
+            host: None,
+            #[cfg(not(target_arch = "wasm32"))]
+            host: Some(&super::HOST),
             observer: |_| {},
         }
     }

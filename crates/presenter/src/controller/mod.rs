@@ -53,6 +53,7 @@ pub mod walkthrough;
 pub mod why;
 
 pub use effect::{Effect, Environment, Input, Reading, Worker};
+pub use flows::customers::{HOST, Host, NO_HOST};
 pub use flows::external::ExternalRun;
 pub use flows::figures::Figure;
 pub use flows::following::{TextPart, UsedPart};

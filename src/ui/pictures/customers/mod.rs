@@ -5,9 +5,9 @@ pub mod marks;
 mod menus;
 mod strip;
 
-use crate::ui::widgets::on_demand::{Loaded, OnDemand};
+use crate::ui::widgets::on_demand::{OnDemand, loaded};
 use presenter::action::{Action, PointerTool};
-use presenter::controller::Controller;
+use presenter::controller::{Controller, HOST, Host};
 use presenter::run::Run;
 use presenter::stage::arrangement::Arrangement;
 use std::cell::Cell;
@@ -19,6 +19,8 @@ pub struct Table {
     boxes: fn(&Run, &Arrangement) -> Html,
     menus: fn(menus::MenusProps) -> Html,
     strip: fn(strip::StripProps) -> Html,
+    /// What carries out the actions on them.
+    pub host: &'static Host,
 }
 
 /// For the split point, and for programs that are not split.
@@ -26,6 +28,7 @@ pub static TABLE: Table = Table {
     boxes: boxes::view,
     menus: |props| html! { <menus::Menus ..props/> },
     strip: |props| html! { <strip::Strip ..props/> },
+    host: &HOST,
 };
 
 thread_local! {
@@ -33,15 +36,11 @@ thread_local! {
     pub static CUSTOMERS: Cell<OnDemand<Table>> = const { Cell::new(OnDemand::Unknown) };
 }
 
-fn once_loaded(class: &'static str, view: impl Fn(&'static Table) -> Html + 'static) -> Html {
-    html! { <Loaded<Table> {class} part={&CUSTOMERS} view={Callback::from(view)}/> }
-}
-
 /// The boxes that the nodes stand in, with their names and customers, as a layer of the stage.
 pub fn boxes(run: &Run, arranged: &Rc<Arrangement>) -> Html {
     let run = run.clone();
     let arranged = Rc::clone(arranged);
-    once_loaded("sr-only", move |table| (table.boxes)(&run, &arranged))
+    loaded(&CUSTOMERS, "sr-only", move |table| (table.boxes)(&run, &arranged))
 }
 
 /// The regions' buttons and menus, which lie over the stage.
@@ -63,7 +62,7 @@ pub fn menus(
         tool,
         act: act.clone(),
     };
-    once_loaded("sr-only", move |table| (table.menus)(props.clone()))
+    loaded(&CUSTOMERS, "sr-only", move |table| (table.menus)(props.clone()))
 }
 
 /// The strip of what the customers got, under the picture.
@@ -77,5 +76,5 @@ pub fn strip(state: &Controller, act: &Callback<Action>) -> Html {
         offers_review: state.offers_review(),
         act: act.clone(),
     };
-    once_loaded("served", move |table| (table.strip)(props.clone()))
+    loaded(&CUSTOMERS, "served", move |table| (table.strip)(props.clone()))
 }

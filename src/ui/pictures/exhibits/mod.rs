@@ -17,7 +17,7 @@ use crate::topics::for_judge;
 use crate::ui::pictures::fast_forward::{self, FastForward};
 use crate::ui::pictures::history::HistoryPanel;
 use crate::ui::pictures::stage::StageProps;
-use crate::ui::widgets::on_demand::{Loaded, OnDemand};
+use crate::ui::widgets::on_demand::{OnDemand, loaded};
 use crate::ui::widgets::part::part;
 use crate::ui::widgets::svg::icon;
 use presenter::action::{Action, Selected, ViewState};
@@ -174,10 +174,9 @@ pub fn view(
     let run = run.clone();
     let act = act.clone();
     let fast_forward = fast_forward.clone();
-    let view = Callback::from(move |drawers| {
+    loaded(&DRAWERS, "", move |drawers| {
         drawn(drawers, &indices, frame, &run, &view_state, &act, &fast_forward)
-    });
-    html! { <Loaded<Drawers> part={&DRAWERS} {view}/> }
+    })
 }
 
 /// The texts of a scene, each on its node.
@@ -185,7 +184,7 @@ pub fn on_stage(documents: Documents, arranged: Rc<Arrangement>, stage: &StagePr
     let run = stage.run.clone();
     let view_state = stage.view_state;
     let act = stage.act.clone();
-    let view = Callback::from(move |drawers: &Drawers| {
+    loaded(&DRAWERS, "", move |drawers: &Drawers| {
         let arranged = Some(&arranged);
         let around =
             Around { selected: None, view_state: &view_state, arranged, run: &run, act: &act };
@@ -193,8 +192,7 @@ pub fn on_stage(documents: Documents, arranged: Rc<Arrangement>, stage: &StagePr
         let drawn =
             drawer.map(|drawer| (drawer.draw)(Exhibit::Documents(documents.clone()), &around));
         drawn.unwrap_or_default()
-    });
-    html! { <Loaded<Drawers> part={&DRAWERS} {view}/> }
+    })
 }
 
 fn drawn(

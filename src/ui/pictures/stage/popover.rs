@@ -8,7 +8,7 @@ use crate::sim::{
     limits,
 };
 use crate::ui::browser::page;
-use crate::ui::widgets::on_demand::{self, Loaded, OnDemand};
+use crate::ui::widgets::on_demand::{self, OnDemand, loaded};
 use gloo::events::EventListener;
 use presenter::action::{Action, Menu, Selected};
 use presenter::controller::why;
@@ -102,8 +102,7 @@ pub fn prefetch() {
 
 /// The dialog, or why it is not there yet.
 pub fn view(props: PopoverProps) -> Html {
-    let view = Callback::from(move |menus: &'static Menus| menus.0(props.clone()));
-    html! { <Loaded<Menus> class="menu" part={&MENUS} {view}/> }
+    loaded(&MENUS, "menu", move |menus: &'static Menus| menus.0(props.clone()))
 }
 
 /// Each subject gets a new dialog.

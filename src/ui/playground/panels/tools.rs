@@ -4,7 +4,7 @@ use super::{
     PanelsProps, challenge, compare, cost, explore, inspector, invariants, legend, log, rules,
     settings, share, steps,
 };
-use crate::ui::widgets::on_demand::{Loaded, OnDemand};
+use crate::ui::widgets::on_demand::{OnDemand, loaded};
 use presenter::action::{Action, Tab};
 use presenter::controller::{EXPLAINER, Explainer};
 use presenter::run::Run;
@@ -48,14 +48,12 @@ thread_local! {
 /// The open tool, or why it is not there yet.
 pub(super) fn view(panel: &PanelsProps) -> Html {
     let panel = panel.clone();
-    let view = Callback::from(move |tools: &'static Tools| (tools.draw)(&panel));
-    html! { <Loaded<Tools> part={&TOOLS} {view}/> }
+    loaded(&TOOLS, "", move |tools: &'static Tools| (tools.draw)(&panel))
 }
 
 /// The card of the run's challenge, or why it is not there yet.
 pub fn challenge(run: &Run, act: &Callback<Action>) -> Html {
     let run = run.clone();
     let act = act.clone();
-    let view = Callback::from(move |tools: &'static Tools| (tools.challenge)(&run, &act));
-    html! { <Loaded<Tools> class="brief" part={&TOOLS} {view}/> }
+    loaded(&TOOLS, "brief", move |tools: &'static Tools| (tools.challenge)(&run, &act))
 }

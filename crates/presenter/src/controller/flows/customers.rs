@@ -21,7 +21,31 @@ const TITLE: &str = "Customers keep asking";
 const NOT_NOW: &str = "Regions and customers belong to free play. Leave this task first.";
 const NO_SUCH_SIZE: &str = "This algorithm can't run with that many nodes.";
 
+/// What the page says if the [`HOST`] is missing.
+pub const NO_HOST: &str =
+    "Regions and customers could not be loaded. Check the connection, and try again.";
+
+/// What carries out the actions on regions and customers.
+pub struct Host {
+    pub(crate) set_customers: fn(&mut Controller, Option<Customers>) -> Done,
+    pub(crate) set_regions: fn(&mut Controller, Option<Regions>) -> Done,
+    pub(crate) cause_for: fn(&mut Controller, Vec<Intervention>, u64) -> Done,
+    pub(crate) seek_request: fn(&mut Controller, u64) -> Done,
+}
+
+/// A browser loads this on first use, so the controller reaches it only through its environment.
+pub static HOST: Host = Host {
+    set_customers: Controller::set_customers,
+    set_regions: Controller::set_regions,
+    cause_for: Controller::cause_for,
+    seek_request: Controller::seek_request,
+};
+
 impl Controller {
+    pub(crate) fn host(&self) -> Result<&'static Host, &'static str> {
+        self.env.host.ok_or(NO_HOST)
+    }
+
     /// Whether the page offers to replay the reader's faults with customers.
     pub fn offers_customers(&self) -> bool {
         let scenario = &self.session.run.scenario;
@@ -41,7 +65,7 @@ impl Controller {
             && !self.session.run.timeline.borrow().journal().is_empty()
     }
 
-    pub(crate) fn set_customers(&mut self, customers: Option<Customers>) -> Done {
+    fn set_customers(&mut self, customers: Option<Customers>) -> Done {
         let mut setup = self.session.run.own_setup();
         let is_turned_on = customers.is_some() && setup.params.customers().is_none();
         setup.params.set_customers(customers);
@@ -64,7 +88,7 @@ impl Controller {
         Ok(())
     }
 
-    pub(crate) fn set_regions(&mut self, regions: Option<Regions>) -> Done {
+    fn set_regions(&mut self, regions: Option<Regions>) -> Done {
         let mut setup = self.session.run.own_setup();
         let nodes = match &regions {
             Some(regions) => nodes_for(&regions.sizes(), &setup).ok_or(NO_SUCH_SIZE)?,
@@ -112,7 +136,7 @@ impl Controller {
     }
 
     /// Causes faults now, and puts their repairs into the run's script.
-    pub(crate) fn cause_for(&mut self, faults: Vec<Intervention>, for_us: u64) -> Done {
+    fn cause_for(&mut self, faults: Vec<Intervention>, for_us: u64) -> Done {
         let repairs = Vec::from_iter(faults.iter().filter_map(repair_of));
         let done_before = self.session.run.timeline.borrow().journal().len();
         self.intervene(faults)?;
@@ -136,7 +160,7 @@ impl Controller {
     }
 
     /// Goes to the end of a request, and says what it got.
-    pub(crate) fn seek_request(&mut self, step: u64) -> Done {
+    fn seek_request(&mut self, step: u64) -> Done {
         let timeline = self.session.run.timeline.borrow();
         let mut cells =
             timeline.final_account().into_iter().flat_map(|all| all.strip().rows.iter().flatten());

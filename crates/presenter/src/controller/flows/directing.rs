@@ -336,15 +336,18 @@ impl Session {
         }
     }
 
+    /// Whether its speed is that of customers, at which nobody follows a single message.
+    pub fn hurries_messages(&self) -> bool {
+        self.has_customers() && self.view_state.speed >= SPEED_REAL_TIME && self.attempt().is_none()
+    }
+
     /// The messages that are not routine. While the run waits, or plays at a fixed speed, none is.
-    /// Among customers all are, unless the reader has slowed time down, or an experiment leads.
     pub fn featured(&self) -> Option<Rc<BTreeSet<MessageId>>> {
         thread_local! {
             /// Pictures compare these by their address.
             static NONE: Rc<BTreeSet<MessageId>> = Rc::default();
         }
-        let is_fast = self.has_customers() && self.view_state.speed >= SPEED_REAL_TIME;
-        if is_fast && self.attempt().is_none() {
+        if self.hurries_messages() {
             return Some(NONE.with(Rc::clone));
         }
         self.director

@@ -7,7 +7,7 @@ pub(crate) mod cards;
 mod clicker;
 mod comparing;
 mod correcting;
-mod customers;
+pub(super) mod customers;
 mod deciding;
 mod directing;
 mod experiments;
