@@ -156,3 +156,20 @@ fn a_crash_alone_loses_no_write_that_is_on_a_disk() {
     played.now(wipe(0));
     assert_eq!((account(&played).totals().lost, played.outcomes().len()), (1, 1));
 }
+
+#[test]
+fn the_exported_history_is_the_customers_and_the_judge_finds_in_it_what_they_got() {
+    let exported = |run: Run| {
+        let workload = run.scenario().entry().unwrap().workload.unwrap();
+        let played = run.customers(20, 50).at(2_000, partition(&[0, 1, 1])).play_s(5);
+        workload.history(&played.0).map(|history| {
+            assert_eq!(history.operations.len() as u32, account(&played).totals().asked);
+            consistency::allows(&history, Model::Linearizable).unwrap()
+        })
+    };
+    let register = run("replicated-register");
+    assert_eq!(exported(register.clone()), Ok(true));
+    assert_eq!(exported(run("raft").nodes(3)), Ok(true));
+    assert_eq!(exported(register.clone().set("asks", "nobody")), Ok(false));
+    assert!(exported(register.at(100, ask(0, "write 7"))).unwrap_err().contains("others too"));
+}

@@ -2,13 +2,16 @@
 //! of this code is loaded with the judge and not with a lesson.
 
 mod commands;
+mod customers;
 mod recorder;
 
 pub use commands::Object;
 pub use recorder::{KEY, Recorder};
 
 use engine::sim::erased::PartsOf;
-use engine::sim::{self, Access, Call, Choice, Event, Exhibit, NodeId, Protocol, Timeline, World};
+use engine::sim::{
+    self, Access, Call, Choice, Event, Exhibit, NodeId, Params, Protocol, Timeline, World,
+};
 use judge::{Action, DataType, History, Operation, Outcome, Value};
 
 /// The most events that an export replays, since it does so on the page's thread.
@@ -76,8 +79,9 @@ impl Change<'_> {
 
 impl Workload {
     /// Tells the reader how the run appears in the file.
-    pub fn description(self) -> &'static str {
+    pub fn description(self, params: &Params) -> &'static str {
         match self {
+            _ if params.customers().is_some() => customers::DESCRIPTION,
             Workload::Exhibited => "The clients' reads and writes.",
             Workload::Transactions(_) => {
                 "This round's transactions, with each write as an append to a list, plus a final read."
@@ -89,6 +93,7 @@ impl Workload {
     /// The history up to the run's current moment. The error is a sentence.
     pub fn history(self, timeline: &Timeline) -> Result<History, String> {
         let history = match self {
+            _ if timeline.setup().params.customers().is_some() => customers::history(timeline)?,
             Workload::Exhibited => exhibited_history(timeline).unwrap_or_default(),
             Workload::Transactions(round) => round(timeline.clock().world())
                 .ok_or("Play until this round's transactions have ended, then pause.")?,
@@ -101,6 +106,13 @@ impl Workload {
         }
         Ok(history)
     }
+}
+
+fn check_length(timeline: &Timeline) -> Result<(), String> {
+    if timeline.step_count() > REPLAY_EVENTS_MAX {
+        return Err("This run is too long to export. Rewind to an earlier moment.".to_owned());
+    }
+    Ok(())
 }
 
 impl Clients {
@@ -116,8 +128,8 @@ impl Clients {
     }
 
     fn history(&self, timeline: &Timeline) -> Result<History, String> {
-        if self.on_event.is_some() && timeline.step_count() > REPLAY_EVENTS_MAX {
-            return Err("This run is too long to export. Rewind to an earlier moment.".to_owned());
+        if self.on_event.is_some() {
+            check_length(timeline)?;
         }
         let world = timeline.clock().world();
         let mut recorder = Recorder::default();

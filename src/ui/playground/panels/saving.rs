@@ -147,7 +147,7 @@ pub(super) fn histories(run: &Run, said: &Status) -> Html {
     html! {
         <div>
             <div class="share-row">{ for Format::ALL.iter().map(format_button) }</div>
-            { note(workload.description()) }
+            { note(workload.description(&run.scenario.params)) }
         </div>
     }
 }
