@@ -162,3 +162,16 @@ fn the_markdown_of_two_stores_describes_both() {
         assert!(text.contains(part), "{part}\n{text}");
     }
 }
+
+#[test]
+fn the_crash_of_a_region_is_told_as_one_move() {
+    let mut page = after_a_timed_cut(["East", "West"]);
+    page.looks_away = false;
+    let crashes = regions::crashes(1, page.session().run.timeline.borrow().clock().world());
+    page.act(Action::DoFor(crashes, SECOND));
+    let caption = |page: &Page| page.session().run.said.as_ref().unwrap().say.clone();
+    page.watch(500.0, |_| false);
+    assert_eq!(caption(&page), "West is down.");
+    page.watch(1_000.0, |_| false);
+    assert_eq!(caption(&page), "West is up again.");
+}

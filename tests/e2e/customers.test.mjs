@@ -34,6 +34,7 @@ readerTest('a region is cut off from its menu, its customer suffers, and a mark 
     await control(page, 'Cut off for 20 s').click();
     await playFrames(page, 1);
   });
+  assert.equal(await page.locator('.region-menu:popover-open').count(), 0);
   await playUntil(page, 'its customer suffers', async () => /for [3-9] s/.test(await customer(page, NAME).getAttribute('aria-label')));
   await pause(page);
   assert.match(await page.locator('.chip').first().textContent(), /<b>Ohio<\/b>\|\*1\* cut off for 20 s/);

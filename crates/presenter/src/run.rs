@@ -188,6 +188,13 @@ impl Run {
         Run { revision: (self.revision.0, steps), ..self.clone() }
     }
 
+    /// A handle that compares equal for a quarter of a second of the run, however much happens in it.
+    pub fn at_glance(&self) -> Self {
+        const GLANCE_US: u64 = 250_000;
+        let glances = self.timeline.borrow().now_us() / GLANCE_US;
+        Run { revision: (u64::MAX, glances), ..self.clone() }
+    }
+
     /// The run.
     pub fn timeline(&self) -> Ref<'_, Timeline> {
         self.timeline.borrow()

@@ -256,7 +256,7 @@ pub(super) fn panels(state: &Controller, split: Option<&SplitView>, wires: &Wire
     PanelsProps {
         promise: state.main_promise().cloned(),
         side_names: split.map(|split| split_view::names(state, split)).unwrap_or_default(),
-        run: run.at_step(),
+        run: if state.session().is_rushing() { run.at_glance() } else { run.at_step() },
         view_state: ViewState {
             tab,
             selected,

@@ -43,7 +43,7 @@ pub fn diagram(
 /// The diagram of the reader's run.
 pub fn own_diagram(state: &Controller, act: &Callback<Action>) -> Html {
     // Hundreds of arrows would rush past, and take all of a frame's time.
-    if state.session().view_state.playing && state.session().hurries_messages() {
+    if state.session().is_rushing() {
         return html! { <div key="no-diagram" class="pg-diagram not-loaded">{ note("Pause, or slow down, to see the messages.") }</div> };
     }
     diagram(state.session().run.handle(), state.session().view_state, (Side::Mine, None), act)

@@ -4,18 +4,8 @@ use presenter::stage::geometry::Area;
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::path::Path;
 
-const STYLES: [&str; 11] = [
-    "base",
-    "tones",
-    "stage",
-    "marks",
-    "drawings",
-    "bits",
-    "pictures",
-    "plots",
-    "rounds",
-    "systems",
-    "customers",
+const STYLES: [&str; 10] = [
+    "base", "tones", "stage", "marks", "drawings", "bits", "pictures", "plots", "rounds", "systems",
 ];
 
 /// Writes a stage to `target/tmp/legible`, and returns the file's name.

@@ -64,11 +64,16 @@ pub fn unless_outdated(
         // A note often says what the nodes hold, which a request may change.
         None => is_change(&entry.what) || goal::deed(&entry.what) == "command",
     });
-    let Some((step, entry)) = later.last() else {
+    let later = Vec::from_iter(later);
+    let Some((_, last)) = later.last() else {
         let said = said?;
         return Some(if said.record.has_ended(timeline) { said.outdated() } else { said });
     };
-    Record::of_entries(&[(step, entry)])?.captioned(timeline, &[])
+    // The crashes of a region's nodes are one move.
+    let has_regions = timeline.setup().params.regions().is_some();
+    let of_instant = later.partition_point(|(_, entry)| entry.at.time_us < last.at.time_us);
+    let first = if has_regions { of_instant } else { later.len() - 1 };
+    Record::of_entries(&later[first..])?.captioned(timeline, &[])
 }
 
 /// Whether an intervention changes what a caption may take for granted. Those on one message or timer don't.

@@ -79,19 +79,29 @@ pub fn Menus(MenusProps { run, arranged, tool, act }: &MenusProps) -> Html {
     }
 }
 
+fn menu(id: &str) -> Option<HtmlElement> {
+    page::all(&format!("#{id}")).pop()?.dyn_into().ok()
+}
+
 /// Nothing inside an SVG can be a popover's anchor, so the styles are told where the button is.
-fn put_under_button(menu: &str, event: &MouseEvent) -> Option<()> {
+fn put_under_button(id: &str, event: &MouseEvent) -> Option<()> {
     let button = event.target_dyn_into::<Element>()?.closest("button").ok()??;
     let bounds = button.get_bounding_client_rect();
-    let style = page::all(&format!("#{menu}")).pop()?.dyn_into::<HtmlElement>().ok()?.style();
+    let style = menu(id)?.style();
     style.set_property("--left", &format!("{}px", px(bounds.left()))).ok()?;
     style.set_property("--top", &format!("{}px", px(bounds.bottom()))).ok()
 }
 
 fn items(region: usize, id: &str, seconds: u64, world: &World, act: &Callback<Action>) -> Html {
     let item = |words: String, tone: Option<&'static str>, action: Action| {
+        // The action may take the button away, too early for it to close the menu by an attribute.
+        let id = id.to_owned();
+        let onclick = act.reform(move |_| {
+            let _ = menu(&id).map(|menu| menu.hide_popover());
+            action.clone()
+        });
         html! {
-            <button key={words.clone()} class="menu-item" type="button" data-tone={tone} popovertarget={id.to_owned()} popovertargetaction="hide" onclick={emits(act, action)}>
+            <button key={words.clone()} class="menu-item" type="button" data-tone={tone} {onclick}>
                 { words }
             </button>
         }

@@ -70,8 +70,9 @@ pub fn strip(state: &Controller, act: &Callback<Action>) -> Html {
     if !state.session().has_customers() {
         return Html::default();
     }
+    let run = state.session().run.handle();
     let props = strip::StripProps {
-        run: state.session().run.handle(),
+        run: if state.session().is_rushing() { run.at_glance() } else { run },
         span_us: state.strip_span_us(),
         offers_review: state.offers_review(),
         act: act.clone(),

@@ -337,8 +337,13 @@ impl Session {
     }
 
     /// Whether its speed is that of customers, at which nobody follows a single message.
-    pub fn hurries_messages(&self) -> bool {
+    fn hurries_messages(&self) -> bool {
         self.has_customers() && self.view_state.speed >= SPEED_REAL_TIME && self.attempt().is_none()
+    }
+
+    /// Whether it plays at that speed, so that every frame has many events.
+    pub fn is_rushing(&self) -> bool {
+        self.view_state.playing && self.hurries_messages()
     }
 
     /// The messages that are not routine. While the run waits, or plays at a fixed speed, none is.

@@ -36,7 +36,8 @@ const DROPPED: &[&str] = &["class", "tabindex", "role", "style"];
 
 /// Controls, the marks of a selection, and those of the caption's subject, which look like them.
 pub const LEFT_OUT: &str = ".stage-tools, .stage-held, .stage-hint, .knob, .btn:not(.crowd-counts *), \
-                            textarea, .menu, .cue, .hand, .node-halo, .msg-halo, .subject";
+                            .region-buttons, .region-menu, textarea, .menu, \
+                            .cue, .hand, .node-halo, .msg-halo, .subject";
 
 /// An `<svg>` element as text, for a place in another: left, top, width, and height.
 pub fn copy(source: &Element, sides: [f64; 4]) -> Option<String> {
