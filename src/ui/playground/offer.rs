@@ -39,10 +39,10 @@ pub fn view(state: &Controller, act: &Callback<Action>) -> Option<Html> {
     let way_back = state.way_back();
     let has_returned = state.has_returned();
     let switch = state.offer_to_switch_from_start();
-    let has_ways = way_back.is_some() || has_returned;
-    let has_customers = state.offers_customers();
-    let has_button =
-        offer.is_some() || replay.is_some() || switch.is_some() || fix.is_some() || has_customers;
+    // It waits for a place of its own, so that the stage keeps its size.
+    let has_customers = state.offers_customers() && way_back.is_none() && !has_returned;
+    let has_ways = way_back.is_some() || has_returned || has_customers;
+    let has_button = offer.is_some() || replay.is_some() || switch.is_some() || fix.is_some();
     if link_summary.is_none() && !has_button && !has_ways {
         return None;
     }
@@ -74,12 +74,12 @@ pub fn view(state: &Controller, act: &Callback<Action>) -> Option<Html> {
                 <button class="btn" type="button" onclick={emits(act, Action::SwitchFromStart)}>{ label }</button>
             }
             { for fix }
-            if has_customers {
-                <button class="btn" id="add-customers" type="button" onclick={emits(act, Action::Customers(Some(Customers::default())))}>{ "Add customers" }</button>
-            }
             if has_ways {
                 <div class="pg-ways">
                     if has_returned { <span data-says="">{ "This is your run." }</span> }
+                    if has_customers {
+                        <button class="link-btn" id="add-customers" type="button" onclick={emits(act, Action::Customers(Some(Customers::default())))}>{ "Add customers" }</button>
+                    }
                     if state.offers_original() {
                         <button class="link-btn" type="button" onclick={emits(act, Action::ShowOriginal)}>{ "Show the original" }</button>
                     }
