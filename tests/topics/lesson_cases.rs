@@ -117,7 +117,9 @@ const CASES: &[Case] = &[
     ("10-master-doubts-itself", 6, |run| {
         _ = run.happens("own-clock-left-out").never("falseticker")
     }),
-    ("10-no-server-left", 10, |run| waits_since(run, 3_100, "a client can reach no server")),
+    ("10-no-server-left", 10, |run| {
+        waits_since(run, 3_100, "a client has lost touch with all servers")
+    }),
     ("10-quartz-50", 10, |run| {
         assert!(matches!(run.standing("true-time-inside"), Standing::NotPromised { .. }));
         let offset = said(run, "measured", "offset").pop().unwrap().replace(['+', '−'], "");

@@ -2,7 +2,7 @@
 
 use crate::kit::{
     Act, Inspect, Played, Run, ask, crash, cut, drift, entry, heal, hold, jump, partition, pause,
-    release, resume, run,
+    release, resume, run, set,
 };
 use faultline::check::schedule::Shape;
 use faultline::sim::scene::{Drawing, Fill, Seat};
@@ -264,4 +264,45 @@ fn every_stale_read_is_marked_and_a_fresh_one_between_them_is_not() {
     let fills = Vec::from_iter(calls.pieces.iter().map(|call| call.fill));
     assert_eq!(fills, [Fill::Solid, Fill::Harm, Fill::Solid, Fill::Harm], "{calls:?}");
     assert_eq!(played.fired("stale-read").len(), 2);
+}
+
+/// The assumptions that have ended the promise of this name.
+fn ended(played: &Played, promise: &str) -> Vec<&'static str> {
+    let lapses = played.0.clock().lapses().iter().filter(|lapse| lapse.promise == promise);
+    lapses.map(|lapse| lapse.assumption.name).collect()
+}
+
+fn with_timeouts(run: Run, least_ms: i64, most_ms: i64) -> Run {
+    run.with(&[("election_timeout_min_ms", least_ms), ("election_timeout_max_ms", most_ms)])
+}
+
+#[test]
+fn with_timeouts_that_do_not_fit_no_client_is_served() {
+    let played = steady(with_timeouts(store("read index"), 20, 40)).play_s(20);
+    assert_eq!(ended(&played, "clients-served"), ["fitting-timeouts"]);
+    assert_eq!(played.outcomes(), [None]);
+}
+
+#[test]
+fn a_timeout_that_is_shortened_leaves_a_client_waiting_for_the_old_one() {
+    let shorter = [set("election_timeout_min_ms", 300), set("election_timeout_max_ms", 600)];
+    let run = steady(with_timeouts(store("read index"), 15_000, 20_000));
+    // With the new timeouts, the promise would allow less than this.
+    let played = run.all(shorter.map(|act| (100, act))).play_s(14);
+    assert_eq!(ended(&played, "clients-served"), ["fixed-timeouts"]);
+    assert_eq!(played.outcomes(), [None]);
+}
+
+#[test]
+fn a_lease_outlasts_a_promise_that_was_given_under_a_shorter_timeout() {
+    // At each moment the lease fits the timeout, but it counts from a promise of the old length.
+    let longer = [
+        set("election_timeout_max_ms", 4_000),
+        set("election_timeout_min_ms", 3_000),
+        set("lease_ms", 2_000),
+    ];
+    let run = overwritten(store("lease")).all(isolate_server_0(1_100));
+    let played = run.all(longer.map(|act| (1_590, act))).play_s(4);
+    assert_eq!(ended(&played, "linearizable"), ["fixed-promise"]);
+    played.happens("stale-read");
 }

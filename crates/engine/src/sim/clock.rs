@@ -9,7 +9,7 @@ mod requests;
 use super::Algorithm;
 use super::account::Account;
 use super::agenda::{Agenda, Due, Next};
-use super::customers::Crowd;
+use super::customers::Clientele;
 use super::erased::{Answers, Effects};
 use super::hash::{Fingerprint, finish, fold, stable_hash};
 use super::network::{Network, Scope};
@@ -114,7 +114,7 @@ pub struct Clock {
     /// Only in a checked run of an algorithm that declares assumptions or progress.
     watch: Option<Box<Watch>>,
     /// Only in a run with customers.
-    crowd: Option<Box<Crowd>>,
+    crowd: Option<Box<dyn Clientele>>,
 }
 
 impl Clone for Clock {
@@ -157,7 +157,10 @@ impl Clock {
             held: Vec::new(),
             ended: SortedMap::new(),
             watch: if setup.checked { Watch::new(&world) } else { None },
-            crowd: Crowd::new(&world, setup.seed),
+            crowd: setup
+                .algorithm
+                .equipment()
+                .and_then(|equipment| (equipment.crowd)(&world, setup.seed)),
             world,
             seed: setup.seed,
             agenda: Agenda::new(setup.seed, network, setup.nodes),

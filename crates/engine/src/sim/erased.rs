@@ -279,6 +279,10 @@ pub trait Algorithm: Sync {
     fn store(&self) -> Option<&'static super::customers::Store> {
         None
     }
+    /// The engine's code for a store, if it is one.
+    fn equipment(&self) -> Option<&'static super::customers::Equipment> {
+        None
+    }
     /// How a reader sets it up.
     fn tuning(&self) -> super::Tuning {
         super::Tuning::new(&[super::tuning::SIZE])

@@ -284,11 +284,11 @@ impl Params {
 
     /// Refuses regions or customers that this cluster can't have, with a sentence.
     pub fn validate_places(&self, algorithm: &dyn Algorithm, nodes: u16) -> Result<(), Error> {
-        if self.has_places() && algorithm.store().is_none() {
-            return Err(Error::Range("Only a store has customers or regions.".to_owned()));
+        match algorithm.equipment() {
+            _ if !self.has_places() => Ok(()),
+            Some(equipment) => (equipment.validate)(self, placed(algorithm, nodes)),
+            None => Err(Error::Range("Only a store has customers or regions.".to_owned())),
         }
-        self.customers.map_or(Ok(()), Customers::validate)?;
-        self.regions().map_or(Ok(()), |regions| regions.validate(placed(algorithm, nodes)))
     }
 
     /// Whether a rule or a toggle is on.

@@ -5,6 +5,7 @@ pub(crate) mod fit;
 pub(crate) mod history_lanes;
 pub(crate) mod letter;
 pub(crate) mod long_log;
+pub(crate) mod long_queue;
 pub(crate) mod outages;
 pub mod quorum;
 pub(crate) mod quorum_register;

@@ -4,15 +4,17 @@
 //! It is an observer: no handler sees it, and it is no part of a fingerprint. It belongs to the clock's
 //! world, so it is rewound with that. Only a [store](super::customers::Store) has answers that it can call wrong.
 //!
-//! - `register`: which reads are stale. `losses`: which writes are lost.
+//! - `books`: all that only a store's account has. `register`: which reads are stale. `losses`: which writes are lost.
 //! - `totals`: the counts. `service`: how each customer fares. `strip`: the same over time.
 
+mod books;
 mod losses;
 mod register;
 mod service;
 mod strip;
 mod totals;
 
+pub(super) use books::{Bookkeeper, open_books};
 pub use service::{Failing, Fare, Outage, Service};
 pub use strip::{Cell, Strip};
 pub use totals::Totals;
@@ -20,8 +22,7 @@ pub use totals::Totals;
 use super::customers::{Store, Use};
 use super::sorted::SortedMap;
 use super::{Broken, CommandId, NodeId, World};
-use losses::{Losses, Receipt};
-use register::Register;
+use books::Books;
 use serde::{Deserialize, Serialize};
 
 /// Without customers, an answer that takes longer than this is slow, in microseconds.
@@ -99,7 +100,8 @@ impl Reply {
 
 /// A request that has begun.
 #[derive(Clone, Copy)]
-struct Asked {
+pub(super) struct Asked {
+    id: CommandId,
     /// The index of its customer's place, if a customer made it.
     place: Option<u8>,
     /// `None` unless the algorithm is a store.
@@ -107,11 +109,17 @@ struct Asked {
     began: Moment,
 }
 
-/// The first harm of each kind that a run has done.
-#[derive(Clone, Copy, Default)]
-struct Harms {
-    stale_ms: Option<u32>,
-    is_unordered: bool,
+impl Asked {
+    fn is_write(&self) -> bool {
+        self.what.is_some_and(|what| what.writes.is_some())
+    }
+}
+
+/// The totals, and the time before which a request is left out of them and of the outages.
+#[derive(Clone, Default)]
+pub(super) struct Period {
+    from_us: u64,
+    totals: Totals,
 }
 
 /// The account of a run so far.
@@ -119,70 +127,55 @@ struct Harms {
 pub struct Account {
     slow_us: u64,
     open: SortedMap<CommandId, Asked>,
-    /// One for each key in use.
-    registers: Vec<Register>,
-    losses: Losses,
-    harms: Harms,
-    /// The age of each stale read that was a command.
-    stale_commands: SortedMap<CommandId, u32>,
-    /// Requests from before this time are left out of the totals and the outages.
-    from_us: u64,
-    totals: Totals,
-    services: Vec<Service>,
-    strip: Strip,
-    /// When a write was last acknowledged.
-    written_us: u64,
+    period: Period,
+    /// `None` unless the algorithm is a store.
+    keeper: Option<Box<dyn Bookkeeper>>,
 }
 
 impl Account {
     pub(super) fn new(world: &World) -> Self {
         let customers = world.params().customers();
-        let places = if customers.is_some() { world.places().len() } else { 0 };
         Account {
             slow_us: customers.map_or(SLOW_US, |customers| customers.timeout_us() / 2),
             open: SortedMap::new(),
-            registers: Vec::new(),
-            losses: Losses::default(),
-            harms: Harms::default(),
-            stale_commands: SortedMap::new(),
-            from_us: 0,
-            totals: Totals::default(),
-            services: vec![Service::default(); places],
-            strip: Strip::new(places),
-            written_us: 0,
+            period: Period::default(),
+            keeper: world.algorithm().equipment().map(|equipment| (equipment.books)(world)),
         }
     }
 
     /// The counts.
     pub fn totals(&self) -> &Totals {
-        &self.totals
+        &self.period.totals
     }
 
     /// How the customer of each place fares.
     pub fn services(&self) -> &[Service] {
-        &self.services
+        self.books().map_or(&[], |books| &books.services)
     }
 
     /// What the customers got over time.
     pub fn strip(&self) -> &Strip {
-        &self.strip
+        static EMPTY: Strip = Strip::EMPTY;
+        self.books().map_or(&EMPTY, |books| &books.strip)
     }
 
     /// If the command with this id was a stale read: its age, in milliseconds.
     pub fn age_ms(&self, id: CommandId) -> Option<u32> {
-        self.stale_commands.get(&id).copied()
+        self.books()?.stale_commands.get(&id).copied()
     }
 
     /// The promise that no read is stale.
     pub fn check_fresh(&self) -> Result<(), Broken> {
-        let Some(age_ms) = self.harms.stale_ms else { return Ok(()) };
+        let Some(age_ms) = self.books().and_then(|books| books.first_stale_ms) else {
+            return Ok(());
+        };
         broken(format!("A read returned a value that had been overwritten {age_ms} ms before."))
     }
 
     /// The promise that one machine could have given all answers.
     pub fn check_linearizable(&self) -> Result<(), Broken> {
         self.check_fresh()?;
-        if self.harms.is_unordered {
+        if self.books().is_some_and(|books| books.is_unordered) {
             return broken("No order of the requests explains what a read returned.".to_owned());
         }
         Ok(())
@@ -190,7 +183,7 @@ impl Account {
 
     /// The promise that no acknowledged write is lost.
     pub fn check_kept(&self) -> Result<(), Broken> {
-        if self.losses.has_any() {
+        if self.books().is_some_and(|books| books.losses.has_any()) {
             return broken(
                 "A write was acknowledged, and the store goes on without it.".to_owned(),
             );
@@ -199,24 +192,25 @@ impl Account {
     }
 
     pub(super) fn written_us(&self) -> u64 {
-        self.written_us
+        self.books().map_or(0, |books| books.written_us)
     }
 
     /// Whether the request with this id is an open write.
     pub(super) fn is_write(&self, id: CommandId) -> bool {
-        self.open.get(&id).is_some_and(|asked| asked.what.is_some_and(|what| what.writes.is_some()))
+        self.open.get(&id).is_some_and(Asked::is_write)
     }
 
     /// Whether a step in which no request ends can change it.
     pub(super) fn is_guarding(&self) -> bool {
-        self.losses.is_guarding()
+        self.books().is_some_and(|books| books.losses.is_guarding())
     }
 
     /// Starts the totals and the outages again.
     pub(super) fn count_from(&mut self, now_us: u64) {
-        self.from_us = now_us;
-        self.totals = Totals::default();
-        self.services.iter_mut().for_each(Service::forget_outages);
+        self.period = Period { from_us: now_us, totals: Totals::default() };
+        if let Some(keeper) = &mut self.keeper {
+            keeper.forget_outages();
+        }
     }
 
     pub(super) fn begin(
@@ -226,13 +220,11 @@ impl Account {
         what: Option<Use>,
         at: Moment,
     ) {
-        self.totals.asked += 1;
-        self.open.insert(id, Asked { place, what, began: at });
-        if let Some(Use { key, writes: Some(name) }) = what {
-            self.register(key).begin_write(name);
-        }
-        if let Some(place) = place {
-            self.services[usize::from(place)].begin(at.time_us);
+        let asked = Asked { id, place, what, began: at };
+        self.period.totals.asked += 1;
+        self.open.insert(id, asked);
+        if let Some(keeper) = &mut self.keeper {
+            keeper.begin(asked);
         }
     }
 
@@ -245,43 +237,6 @@ impl Account {
         world: &World,
     ) -> Option<Ending> {
         let asked = self.open.remove(&id)?;
-        let ending = self.judge(asked, reply, at);
-
-        if asked.began.time_us >= self.from_us {
-            self.totals.count(ending, at.time_us - asked.began.time_us);
-        }
-        if let Some(place) = asked.place.map(usize::from) {
-            self.services[place].end(id.k, ending, at.time_us, self.from_us);
-            self.strip.count(place, asked.began.time_us, ending.grade, at);
-        }
-
-        if let (Some(Use { key, writes: Some(name) }), Reply::Done { answer, .. }) =
-            (asked.what, reply)
-        {
-            self.written_us = at.time_us;
-            let receipt = Receipt { asked, key, name, answer, ending, ended: at };
-            if let Some(lost) = self.losses.acknowledge(receipt, world, &self.registers) {
-                self.lose(lost, at);
-            }
-        }
-        Some(ending)
-    }
-
-    /// Ends a command.
-    pub(super) fn end_command(&mut self, id: CommandId, reply: Reply, at: Moment, world: &World) {
-        if let Some(Ending { grade: Grade::Wrong, age_ms, .. }) = self.end(id, reply, at, world) {
-            self.stale_commands.insert(id, age_ms);
-        }
-    }
-
-    /// Looks for acknowledged writes that a step has lost.
-    pub(super) fn audit(&mut self, world: &World, at: Moment) {
-        for lost in self.losses.audit(world, &self.registers) {
-            self.lose(lost, at);
-        }
-    }
-
-    fn judge(&mut self, asked: Asked, reply: Reply, at: Moment) -> Ending {
         let waited_us = at.time_us - asked.began.time_us;
         let mut ending = Ending {
             grade: match reply {
@@ -290,52 +245,42 @@ impl Account {
                 Reply::Refused => Grade::Refused,
                 Reply::Silence => Grade::Unanswered,
             },
-            is_write: asked.what.is_some_and(|what| what.writes.is_some()),
+            is_write: asked.is_write(),
             waited_ms: whole_ms(waited_us),
             age_ms: 0,
             seen: None,
         };
-        let Some(what) = asked.what else { return ending };
-
-        let register = self.register(what.key);
-        let is_ordered = match (what.writes, reply) {
-            (Some(name), Reply::Done { .. }) => register.acknowledge(name, asked.began, at),
-            (Some(name), Reply::Refused) => register.refuse(name, at),
-            (None, Reply::Done { seen, .. }) => {
-                ending.seen = seen.and_then(|name| name.try_into().ok());
-                if let Some(age_us) = register.age_us(seen, asked.began) {
-                    ending.grade = Grade::Wrong;
-                    ending.age_ms = whole_ms(age_us);
-                }
-                register.read(seen, asked.began, at)
-            }
-            (None, Reply::Refused) | (_, Reply::Silence) => true,
-        };
-
-        self.harms.is_unordered |= !is_ordered;
-        if ending.grade == Grade::Wrong {
-            self.harms.stale_ms.get_or_insert(ending.age_ms);
+        if let Some(keeper) = &mut self.keeper {
+            keeper.judge(asked, reply, &mut ending, at);
         }
-        ending
+
+        if asked.began.time_us >= self.period.from_us {
+            self.period.totals.count(ending, waited_us);
+        }
+        if let Some(keeper) = &mut self.keeper {
+            keeper.record(asked, reply, ending, at, world, &mut self.period);
+        }
+        Some(ending)
     }
 
-    fn lose(&mut self, lost: Receipt, at: Moment) {
-        let began_us = lost.asked.began.time_us;
-        // A fault may lose a write from before the totals began.
-        self.totals.lose((began_us >= self.from_us).then_some(lost.ending.grade));
-        if let Some(place) = lost.asked.place.map(usize::from) {
-            self.services[place].wronged =
-                Some((Ending { grade: Grade::Wrong, ..lost.ending }, at.time_us));
-            self.strip.lose(place, began_us, lost.ending.grade, lost.ended);
+    /// Ends a command.
+    pub(super) fn end_command(&mut self, id: CommandId, reply: Reply, at: Moment, world: &World) {
+        if let Some(Ending { grade: Grade::Wrong, age_ms, .. }) = self.end(id, reply, at, world)
+            && let Some(keeper) = &mut self.keeper
+        {
+            keeper.note_stale_command(id, age_ms);
         }
     }
 
-    fn register(&mut self, key: u8) -> &mut Register {
-        let key = usize::from(key);
-        if self.registers.len() <= key {
-            self.registers.resize_with(key + 1, Register::default);
+    /// Looks for acknowledged writes that a step has lost.
+    pub(super) fn audit(&mut self, world: &World, at: Moment) {
+        if let Some(keeper) = &mut self.keeper {
+            keeper.audit(world, at, &mut self.period);
         }
-        &mut self.registers[key]
+    }
+
+    fn books(&self) -> Option<&Books> {
+        Some(self.keeper.as_ref()?.books())
     }
 }
 

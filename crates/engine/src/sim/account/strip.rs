@@ -51,6 +51,8 @@ pub struct Strip {
 }
 
 impl Strip {
+    pub(super) const EMPTY: Strip = Strip { cell_us: CELL_US_MIN, rows: Vec::new() };
+
     pub(super) fn new(places: usize) -> Self {
         Strip { cell_us: CELL_US_MIN, rows: vec![Vec::new(); places] }
     }

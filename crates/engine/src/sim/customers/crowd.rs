@@ -57,8 +57,33 @@ struct Open {
     tries: u8,
 }
 
+/// The crowd as the clock sees it: see [`Equipment`](super::Equipment).
+pub(in crate::sim) trait Clientele {
+    fn copy(&self) -> Box<dyn Clientele>;
+    /// When its next step is due, in virtual microseconds.
+    fn next_us(&mut self, now_us: u64) -> Option<u64>;
+    /// Does the customer's part of the step that [`next_us`](Self::next_us) has found.
+    fn step(&mut self, world: &World, network: &Network, account: &mut Account) -> Option<Visit>;
+    /// Puts a node's answer on its way, if it is for a customer who still waits.
+    fn carry(
+        &mut self,
+        answer: &(CommandId, Outcome),
+        node: NodeId,
+        world: &World,
+        network: &Network,
+    );
+    /// Releases what has waited at a node that resumes or crashes.
+    fn unpark(&mut self, node: NodeId, now_us: u64);
+}
+
+impl Clone for Box<dyn Clientele> {
+    fn clone(&self) -> Self {
+        self.copy()
+    }
+}
+
 #[derive(Clone)]
-pub(in crate::sim) struct Crowd {
+struct Crowd {
     seed: u64,
     customers: Customers,
     store: &'static Store,
@@ -73,34 +98,37 @@ pub(in crate::sim) struct Crowd {
     next_value: u32,
 }
 
-impl Crowd {
-    /// `None` if the world has no customers.
-    pub fn new(world: &World, seed: u64) -> Option<Box<Self>> {
-        let customers = world.params().customers()?;
-        let store = world.algorithm().store()?;
-        let servers = (store.servers)(world.nodes());
-        let homes = world.places().into_iter().map(|place| Home::new(place.nodes, servers));
-        let homes: Rc<[Home]> = homes.collect();
+/// `None` if the world has no customers.
+pub(super) fn gather(world: &World, seed: u64) -> Option<Box<dyn Clientele>> {
+    let customers = world.params().customers()?;
+    let store = world.algorithm().store()?;
+    let servers = (store.servers)(world.nodes());
+    let homes = world.places().into_iter().map(|place| Home::new(place.nodes, servers));
+    let homes: Rc<[Home]> = homes.collect();
 
-        let mut crowd = Crowd {
-            seed,
-            customers,
-            store,
-            routes: vec![Default::default(); homes.len()],
-            homes,
-            open: SortedMap::new(),
-            queue: VecDeque::new(),
-            parked: Vec::new(),
-            next_value: FIRST_VALUE,
-        };
-        for place in 0..crowd.homes.len() {
-            crowd.expect_request(limits::narrow(place), 0, 0);
-        }
-        Some(Box::new(crowd))
+    let mut crowd = Crowd {
+        seed,
+        customers,
+        store,
+        routes: vec![Default::default(); homes.len()],
+        homes,
+        open: SortedMap::new(),
+        queue: VecDeque::new(),
+        parked: Vec::new(),
+        next_value: FIRST_VALUE,
+    };
+    for place in 0..crowd.homes.len() {
+        crowd.expect_request(limits::narrow(place), 0, 0);
+    }
+    Some(Box::new(crowd))
+}
+
+impl Clientele for Crowd {
+    fn copy(&self) -> Box<dyn Clientele> {
+        Box::new(self.clone())
     }
 
-    /// When its next step is due, in virtual microseconds.
-    pub fn next_us(&mut self, now_us: u64) -> Option<u64> {
+    fn next_us(&mut self, now_us: u64) -> Option<u64> {
         loop {
             let (time_us, request, due) = self.queue.front()?;
             // A request still arrives after its customer has given up.
@@ -111,13 +139,7 @@ impl Crowd {
         }
     }
 
-    /// Does the customer's part of the step that [`next_us`](Self::next_us) has found.
-    pub fn step(
-        &mut self,
-        world: &World,
-        network: &Network,
-        account: &mut Account,
-    ) -> Option<Visit> {
+    fn step(&mut self, world: &World, network: &Network, account: &mut Account) -> Option<Visit> {
         let (_, mut request, due) = self.queue.pop_front()?;
         let home = &self.homes[usize::from(request.place)];
         let leg = match due {
@@ -152,8 +174,7 @@ impl Crowd {
         Some(request.at(leg))
     }
 
-    /// Puts a node's answer on its way, if it is for a customer who still waits.
-    pub fn carry(
+    fn carry(
         &mut self,
         (id, outcome): &(CommandId, Outcome),
         node: NodeId,
@@ -174,14 +195,15 @@ impl Crowd {
         self.travel(open, Way::From(node), due, world, network);
     }
 
-    /// Releases what has waited at a node that resumes or crashes.
-    pub fn unpark(&mut self, node: NodeId, now_us: u64) {
+    fn unpark(&mut self, node: NodeId, now_us: u64) {
         let waiting = Vec::from_iter(self.parked.extract_if(.., |(at, _)| *at == node));
         for (_, request) in waiting {
             self.expect(now_us, request, Due::Arrive(node));
         }
     }
+}
 
+impl Crowd {
     /// Decides what a request does, and returns whom to ask.
     fn begin(&mut self, request: &mut Request, world: &World, account: &mut Account) -> NodeId {
         let now_us = world.now_us();

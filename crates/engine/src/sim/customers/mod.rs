@@ -14,11 +14,14 @@
 //! - `picture`: what the stage shows of them.
 
 mod crowd;
+mod equipment;
 pub(super) mod picture;
 mod route;
 mod store;
 
-pub(super) use crowd::Crowd;
+pub(super) use crowd::Clientele;
+pub(super) use equipment::EQUIPMENT;
+pub use equipment::Equipment;
 pub use store::{Keeping, Leader, Store, Use};
 
 use super::account::{Account, Ending};

@@ -1,7 +1,7 @@
 //! The typed shell that makes an [`Algorithm`] of a protocol.
 
 use super::{Algorithm, Effects, Env, FactInfo, Input, InvariantInfo, Part, PartsOf, Payload};
-use crate::sim::customers::picture;
+use crate::sim::customers::{EQUIPMENT, Equipment, picture};
 use crate::sim::free_play::{Aftermath, Answer, Sequel, Work};
 use crate::sim::observe::{Broken, Cluster, Cuts, Holders, Observation, Observe, Transition};
 use crate::sim::protocol::{Commands, Context, Messages, Node, Timers};
@@ -391,6 +391,10 @@ impl<P: Observe> Algorithm for Erased<P> {
 
     fn store(&self) -> Option<&'static crate::sim::customers::Store> {
         P::STORE
+    }
+
+    fn equipment(&self) -> Option<&'static Equipment> {
+        const { if P::STORE.is_some() { Some(&EQUIPMENT) } else { None } }
     }
 
     fn tuning(&self) -> crate::sim::Tuning {

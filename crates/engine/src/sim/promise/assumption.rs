@@ -27,6 +27,8 @@ pub struct Assumption {
     pub sentence: &'static str,
     /// Follows "No guarantee, because" once it has ended: "a disk was wiped".
     pub reason: &'static str,
+    /// Takes its place once the settings that it describes are gone.
+    past_reason: &'static str,
     /// Who makes this assumption.
     pub source: &'static str,
     /// The promises that need it; all of them if empty.
@@ -70,6 +72,7 @@ impl Assumption {
             name,
             sentence,
             reason,
+            past_reason: "earlier settings in this run ruled it out",
             source,
             promises: &[],
             test,
@@ -204,7 +207,21 @@ impl Assumption {
     pub const fn worded(self, sentence: &'static str, reason: &'static str) -> Self {
         Assumption { sentence, reason, ..self }
     }
+    /// The reason of an assumption about settings, for when they have been changed back: "unclean
+    /// elections were on".
+    pub const fn formerly(self, past_reason: &'static str) -> Self {
+        Assumption { past_reason, ..self }
+    }
 
+    /// Why it has ended, in words that are true of this later world.
+    pub fn reason_in(&self, world: &World) -> &'static str {
+        let is_past = match self.test {
+            Test::Given(holds) => holds(world.params(), world.nodes()) || !self.applies(world),
+            Test::On(switch) => world.params().on(switch) || !self.applies(world),
+            _ => false,
+        };
+        if is_past { self.past_reason } else { self.reason }
+    }
     /// Whether the promise with this name needs it.
     pub fn is_for(&self, promise: &str) -> bool {
         self.promises.is_empty() || self.promises.contains(&promise)

@@ -6,6 +6,8 @@ use crate::sim::{Choice, Clock, Event, Status, World};
 
 /// A job that its promise no longer covers gets the allowed time divided by this.
 const SHARE: u64 = 10;
+/// A link that loses this many messages in a million hinders a job as a cut does.
+const HEAVY_LOSS_PPM: u32 = 500_000;
 
 #[derive(Clone, Copy, Default)]
 pub(super) struct Job {
@@ -52,6 +54,11 @@ impl Job {
         if event.by_hand {
             self.is_hindered = of.is_exceeded(world);
             self.take_in_move(of, world, event);
+        } else if let Some(Choice::Drop(id)) = event.choice()
+            && clock.network().conditions(id.from, id.to).loss_ppm >= HEAVY_LOSS_PPM
+        {
+            self.is_hindered = true;
+            self.struck_us = Some(now_us);
         }
         if clock.is_manual() || (!is_open && event.by_hand) {
             self.still = None;

@@ -142,7 +142,7 @@ impl Timeline {
                 (None, None) => Standing::Holds,
                 (None, Some(violation)) => Standing::Broken(violation),
                 (Some(lapse), harm) => {
-                    Standing::NotPromised { reason: lapse.assumption.reason, harm }
+                    Standing::NotPromised { reason: lapse.assumption.reason_in(world), harm }
                 }
             };
             all.push(state(info.name, info.sentence, None, standing));
@@ -150,7 +150,7 @@ impl Timeline {
         for (index, liveness) in algorithm.liveness().iter().enumerate() {
             let standing = match lapse(liveness.name) {
                 Some(lapse) => {
-                    Standing::NotPromised { reason: lapse.assumption.reason, harm: None }
+                    Standing::NotPromised { reason: lapse.assumption.reason_in(world), harm: None }
                 }
                 None => clock.progress(index),
             };

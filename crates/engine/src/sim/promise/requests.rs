@@ -83,6 +83,8 @@ pub(super) fn stall(
     let mut by_command: SortedMap<u16, Served> = SortedMap::new();
     // For each client: its successes, and its requests since then.
     let mut clients: SortedMap<(NodeId, u16), (Served, Vec<&Operation>)> = SortedMap::new();
+    // When each node last refused a request on the spot.
+    let mut refused_us: SortedMap<NodeId, u64> = SortedMap::new();
     for request in world.operations() {
         let command = request.call.command;
         let (own, unserved) = clients.get_or_insert_with((request.node, command), Default::default);
@@ -97,10 +99,9 @@ pub(super) fn stall(
                 anybody = anybody.and(served);
             }
         // A request that makes no sense, or is made at the wrong node, is refused at once.
-        } else if !is_instant(request)
-            && world.status(request.node) != Status::Down
-            && !is_abandoned(request)
-        {
+        } else if is_instant(request) {
+            refused_us.insert(request.node, request.invoked_us);
+        } else if world.status(request.node) != Status::Down && !is_abandoned(request) {
             unserved.push(request);
         }
     }
@@ -136,7 +137,11 @@ pub(super) fn stall(
         let is_starved = failed.count() > 1
             && now_us - first_us > brief_us
             && others.asked_us <= Some(last_us + brief_us.max(2 * turn_us));
-        if !is_unserved && !is_starved {
+        // A client with one request at a time fails only once, and then turns all others away.
+        let is_blocked = world.names().is_client(*node)
+            && refused_us.get(node) > Some(&last_us)
+            && unserved.last().is_some_and(|last| last.done.is_none() && is_late(last, *own));
+        if !is_unserved && !is_starved && !is_blocked {
             return None;
         }
 

@@ -1,6 +1,7 @@
 //! What a node holds: on disk, and in memory (figure 2, "State").
 
 use super::log::{Index, Log, Term};
+use crate::common::long_queue::LongQueue;
 use crate::common::quorum::majority;
 use engine::sim::{CommandId, NodeId};
 
@@ -60,7 +61,7 @@ pub struct Leadership {
     /// What it knows of each member, by node; its own place is unused.
     pub progress: Vec<Progress>,
     /// Clients that wait for the entry at an index, in order of the index.
-    pub waiting: Vec<(Index, CommandId)>,
+    pub waiting: LongQueue<(Index, CommandId)>,
     /// Whether the quorum check is armed.
     pub checks_quorum: bool,
 }

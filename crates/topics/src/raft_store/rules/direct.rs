@@ -2,6 +2,7 @@
 //! no session.
 
 use super::server::Server;
+use crate::common::long_queue::LongQueue;
 use crate::leader_election::raft::{self, Index, Op, Raft};
 use crate::raft_store::Cx;
 use crate::raft_store::params::Reads;
@@ -36,9 +37,9 @@ impl Direct {
 #[derive(Clone, PartialEq, Hash, Debug, Default)]
 pub struct Waiting {
     /// Those in its log, in order.
-    logged: Vec<(Index, CommandId)>,
+    logged: LongQueue<(Index, CommandId)>,
     /// The other reads, each with its key and the first round that began after it arrived.
-    pub reads: Vec<(CommandId, usize, u32)>,
+    pub reads: LongQueue<(CommandId, usize, u32)>,
 }
 
 impl Server<'_> {
@@ -65,8 +66,10 @@ impl Server<'_> {
 
         // A leader that is deposed in this step may have another's entry at that index by now.
         let logged = &mut self.memory.reader.direct.logged;
-        if self.memory.raft.is_leader() && logged.first().is_some_and(|(own, _)| *own == index) {
-            cx.reply(logged.remove(0).1, Outcome::Done(answer.into()));
+        if self.memory.raft.is_leader()
+            && let Some((_, id)) = logged.pop_if(|(own, _)| *own == index)
+        {
+            cx.reply(id, Outcome::Done(answer.into()));
         }
     }
 }

@@ -163,8 +163,8 @@ impl Server<'_> {
                 cx.send(request.client, Message::Answer(request, value));
             }
         }
-        let ready = reader.direct.reads.partition_point(|(.., round)| *round <= confirmed);
-        for (id, key, _) in reader.direct.reads.drain(..ready) {
+        while let Some((id, key, _)) = reader.direct.reads.pop_if(|(.., round)| *round <= confirmed)
+        {
             cx.rule("answer a read");
             cx.reply(id, Outcome::Done(self.memory.machine.values[key].into()));
         }

@@ -13,9 +13,9 @@ use crate::leader_election::raft::Raft;
 use engine::sim::customers;
 use engine::sim::scene::{Scene, Staging};
 use engine::sim::{
-    Actor, Assumption, Cast, Cluster, Exhibit, Fact, Figure, Invariant, Layout, Liveness, NodeId,
-    NodeView, Observe, Params, PlainName, Role, RoleKind, Shape, Tone, Trace, Transition, Tuning,
-    list, yes_no,
+    Actor, Assumption, Cast, Cluster, Exchange, Exhibit, Fact, Figure, Invariant, Layout, Liveness,
+    NodeId, NodeView, Observe, Params, PlainName, Role, RoleKind, Shape, Tone, Trace, Transition,
+    Tuning, list, yes_no,
 };
 use std::ops::Range;
 
@@ -54,6 +54,9 @@ impl Observe for Store {
     }
     fn answer(value: i64) -> Option<String> {
         Some(value.to_string())
+    }
+    fn exchange(message: &Self::Message) -> Option<Exchange> {
+        spec::exchange(message)
     }
     fn role(disk: &Disk, memory: &Memory) -> Role {
         match (disk, memory) {

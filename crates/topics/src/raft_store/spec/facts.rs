@@ -52,6 +52,18 @@ pub const ALL: &[Fact<Store>] = &[
             )
         },
     ),
+    Fact::detail(
+        "leader-disrupted",
+        "Node {other} has a later term, which deposes node {node}, the only leader.",
+        |seen| {
+            let (id, Message::Raft(_)) = seen.delivered()? else { return None };
+            let acted = seen.acted()?;
+            let has_led = acted.before.volatile.as_ref()?.server()?.raft.is_leader();
+            let mut servers = seen.up().filter_map(|(.., memory)| memory.server());
+            (has_led && servers.all(|server| !server.raft.is_leader()))
+                .then(|| Bindings::node(acted.node).with("other", id.from))
+        },
+    ),
 ];
 
 /// In this step a client got the answer to its open write, or to its open read.

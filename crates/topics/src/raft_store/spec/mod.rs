@@ -4,6 +4,7 @@ pub mod facts;
 pub mod history;
 pub mod store;
 
+use super::message::Message;
 use super::params::{self, ELECTION_TIMEOUT_MAX, ELECTION_TIMEOUT_MIN, LEASE, Reads};
 use super::{Store, servers};
 use crate::common::quorum::majority;
@@ -11,7 +12,7 @@ use crate::common::reach::{can_ask, why_no_quorum};
 use crate::common::sources::FIXED_SETTING;
 use crate::common::timing::{PROMPT, is_prompt};
 use crate::leader_election::raft::spec::{trip_us_max, unfit_timeouts, why_leaderless};
-use engine::sim::{Assumption, Invariant, Liveness, Params, World};
+use engine::sim::{Assumption, Exchange, Invariant, Liveness, Params, World};
 
 const READS: &str = "Ongaro 2014, section 6.4";
 const LEASES: &str = "Ongaro 2014, section 6.4.1; the exact bound is this playground's";
@@ -47,6 +48,7 @@ pub const ASSUMPTIONS: &[Assumption] = &[
         READS,
         |params, _| Reads::of(params) != Reads::Memory,
     )
+    .formerly("leaders answered reads from memory")
     .only(SAFETY),
     Assumption::given(
         [
@@ -109,6 +111,14 @@ pub const LIVENESS: &[Liveness] = &[Liveness::new(
 .holding_up_work()
 .despite_down(|_, nodes| (servers(nodes) - 1) / 2)
 .behind_when(why_unable)];
+
+pub fn exchange(message: &Message) -> Option<Exchange> {
+    match message {
+        Message::Request(_) => Some(Exchange::Asks),
+        Message::Answer(..) => Some(Exchange::Serves),
+        _ => None,
+    }
+}
 
 fn uses_leases(params: &Params, _: u16) -> bool {
     Reads::of(params) == Reads::Lease

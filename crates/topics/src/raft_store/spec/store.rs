@@ -18,7 +18,7 @@ pub const STORE: customers::Store = customers::Store {
     },
     seen: |_, _, value| (value != 0).then_some(value.unsigned_abs()),
     keeping: Keeping::Log { leader, holds },
-    facts: &["leader-elected", "leader-crashed", "two-leaders"],
+    facts: &["leader-elected", "leader-crashed", "two-leaders", "leader-disrupted"],
     replaced: &[],
     simplifications: "Customers use one key. Only the leader answers reads. \
         Heartbeats go out every 100 ms, and there is no pre-vote.",

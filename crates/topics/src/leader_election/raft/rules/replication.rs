@@ -324,11 +324,9 @@ fn answer_client(node: &mut This<'_>, index: Index, cx: &mut Cx<'_>) {
     let (register, op) =
         (node.volatile.register, node.stable.log.entry(index).map(|entry| entry.op));
     let Standing::Leader(leadership) = &mut node.volatile.standing else { return };
-    let Ok(at) = leadership.waiting.binary_search_by_key(&index, |(waits_for, _)| *waits_for)
-    else {
+    let Some((_, id)) = leadership.waiting.pop_if(|(waits_for, _)| *waits_for == index) else {
         return;
     };
-    let (_, id) = leadership.waiting.remove(at);
     let value = match op {
         Some(Op::Read) => register.map_or(NEVER_WRITTEN, i64::from),
         _ => i64::from(index),
