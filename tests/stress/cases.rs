@@ -20,9 +20,9 @@ const FAILS_CLOSED: &str =
     "waiting: The store doesn't answer in time, and the gateways fail closed.";
 const CHORD: u8 = topics::chord::TOPIC.number;
 
-struct Picture {
+pub struct Picture {
     promise: Option<Promise>,
-    run: Timeline,
+    pub run: Timeline,
 }
 
 impl Picture {
@@ -42,7 +42,7 @@ impl Picture {
         Picture { promise, run: scenario.timeline().unwrap() }
     }
     /// A file of `cases/`, played in the lesson with this folder. It may continue one of its scenarios.
-    fn of_file(slug: &str, name: &str) -> Self {
+    pub fn of_file(slug: &str, name: &str) -> Self {
         let repo = Path::new(env!("CARGO_MANIFEST_DIR"));
         let file = format!("tests/stress/cases/{name}.toml");
         let text = std::fs::read_to_string(repo.join(&file)).unwrap();
@@ -64,7 +64,7 @@ impl Picture {
         Picture { promise, run: scenario.timeline().unwrap() }
     }
     /// One value of a fact, for each time that the fact came true.
-    fn said(&self, fact: &str, name: &str) -> Vec<String> {
+    pub fn said(&self, fact: &str, name: &str) -> Vec<String> {
         let facts = self.run.setup().algorithm.facts();
         let all = self.run.fired().iter().filter(|one| facts[usize::from(one.fact)].name == fact);
         let values = all.flat_map(|fired| &fired.bindings.values);
@@ -76,15 +76,15 @@ impl Picture {
         let scene = world.algorithm().scene(world, &self.run.record().trace, self.run.now_us());
         scene.harms.into_iter().map(|(_, words)| words).collect()
     }
-    fn at(&mut self, ms: u64) -> &mut Self {
+    pub fn at(&mut self, ms: u64) -> &mut Self {
         self.run.seek_time(ms * 1_000).unwrap();
         self
     }
-    fn then(&mut self, choice: Choice) -> &mut Self {
+    pub fn then(&mut self, choice: Choice) -> &mut Self {
         self.run.intervene(Intervention::Do(choice)).unwrap();
         self
     }
-    fn set(&mut self, name: &str, value: i64) -> &mut Self {
+    pub fn set(&mut self, name: &str, value: i64) -> &mut Self {
         let mut specs = (0..).zip(self.run.setup().algorithm.params());
         let (index, _) = specs.find(|(_, spec)| spec.name == name).unwrap();
         self.then(Choice::Param { index, value })
@@ -98,13 +98,22 @@ impl Picture {
     fn verdict(&self) -> Verdict {
         verdict(self.promise.as_ref(), &self.run).unwrap()
     }
-    fn state(&self) -> &'static str {
+    pub fn headline(&self) -> String {
+        let world = self.run.clock().world();
+        world
+            .algorithm()
+            .scene(world, &self.run.record().trace, self.run.now_us())
+            .headline
+            .unwrap()
+            .says
+    }
+    pub fn state(&self) -> &'static str {
         self.verdict().state()
     }
-    fn line(&self) -> String {
+    pub fn line(&self) -> String {
         format!("{}: {}", self.state(), self.verdict().why())
     }
-    fn standing(&self, name: &str) -> Standing {
+    pub fn standing(&self, name: &str) -> Standing {
         self.run.promises().into_iter().find(|one| one.name == name).unwrap().standing
     }
 }
@@ -423,7 +432,7 @@ fn chord_does_not_miss_a_node_that_never_joined() {
 fn the_picture_blames_no_harmless_fault_and_is_green_only_while_work_succeeds() {
     let mut wrong = Vec::new();
     for (name, seconds, line) in [
-        ("00-one-shop-never-paid", 10, "waiting: A shop is cut off from the bank."),
+        ("00-one-shop-never-paid", 10, "waiting: A shop has lost touch with the bank."),
         (
             "04-far-coordinator-always-fails",
             6,

@@ -64,6 +64,14 @@ fn a_run_ends_with_what_the_picture_says() {
 }
 
 #[test]
+fn a_run_gives_the_answers_to_its_faults_and_its_headline() {
+    let (_, text) = pages(&["run", "04-replication/kafka-partition", "refusing", "12"]);
+    let line = |start| text.lines().find(|line| line.starts_with(start)).unwrap_or_default();
+    assert!(line("fault: ").starts_with("fault: waiting  Broker 1 refuses writes"), "{text}");
+    assert_eq!(line("headline: "), "headline: harm  Writes refused: 1 in sync, 2 needed");
+}
+
+#[test]
 fn stress_reports_one_algorithm_and_names_a_wrong_word() {
     let (_, text) = pages(&["stress", "07-paxos", "5", "--algorithm", "synod"]);
     assert!(text.contains("synod: 5 runs") && text.contains("in force in"), "{text}");

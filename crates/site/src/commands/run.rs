@@ -6,7 +6,7 @@ use faultline::lessons::source::evidence::{Finding, searches_of};
 use faultline::lessons::source::vouch::Vouch;
 use faultline::lessons::source::{self, Lesson, script};
 use faultline::lessons::views::verdict;
-use faultline::sim::{Outcome, Standing, Timeline};
+use faultline::sim::{Outcome, Standing, Timeline, free_play};
 use std::fmt::Write as _;
 use std::path::Path;
 
@@ -34,7 +34,30 @@ pub fn run(lessons: &Path, slug: &str, scenario: &str, until_s: u64) -> Result<S
     let promise = promise.map_err(|mistake| mistake.to_string())?;
     let picture = verdict(promise.as_ref(), &timeline)
         .map(|verdict| format!("\npicture: {}  {}", verdict.state(), verdict.why()));
-    Ok(happened(&timeline) + &picture.unwrap_or_default())
+    Ok(happened(&timeline) + &told(&timeline) + &picture.unwrap_or_default())
+}
+
+/// The answers to the run's faults, and its present headline, each on a line that begins with a break.
+fn told(timeline: &Timeline) -> String {
+    let mut text = String::new();
+    for answer in timeline.consequences() {
+        let outcome = match answer.outcome {
+            Some(free_play::Outcome::Harmless) => "harmless",
+            Some(free_play::Outcome::Waiting) => "waiting",
+            Some(free_play::Outcome::Harmful) => "harmful",
+            None => "unmarked",
+        };
+        let time_ms = answer.time_us as f64 / 1_000.0;
+        let _ = write!(text, "\nfault: {outcome}  {} (at {time_ms:.3} ms)", answer.says);
+    }
+
+    let world = timeline.clock().world();
+    let scene = world.algorithm().scene(world, &timeline.record().trace, timeline.now_us());
+    if let Some(headline) = scene.headline {
+        let tone = if headline.is_harm { "harm" } else { "calm" };
+        let _ = write!(text, "\nheadline: {tone}  {}", headline.says);
+    }
+    text
 }
 
 /// What has happened in a run, a line for each thing.

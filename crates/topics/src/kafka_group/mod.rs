@@ -26,7 +26,7 @@ use engine::sim::{
 };
 use message::Message;
 use rules::topic;
-use state::{Consumer, Coordinator};
+use state::{Consumer, Coordinator, MemberId};
 
 type Cx<'a> = Context<'a, Group>;
 
@@ -39,7 +39,7 @@ static GROUP: Erased<Group> = Erased::new();
 /// The algorithm of lesson 12's deep dive on consumer groups.
 pub const TOPIC: Topic = Topic {
     number: 108,
-    revision: 0,
+    revision: 1,
     algorithms: &[Entry {
         id: "kafka-group",
         name: "Kafka consumer group",
@@ -60,8 +60,8 @@ pub(crate) struct Group;
 #[derive(Clone, PartialEq, Hash, Debug)]
 pub(crate) enum Disk {
     Coordinator(Coordinator),
-    /// How many member ids the consumer has used.
-    Consumer(u32),
+    /// The consumer's latest member id. A real one keeps nothing on disk.
+    Consumer(MemberId),
 }
 
 impl Disk {
@@ -100,6 +100,7 @@ impl Protocol for Group {
     type Ghost = spec::ghost::Ghost;
 
     const PARAMS: &'static [ParamSpec] = params::PARAMS;
+    const EVENTS_VERSION: u16 = 3;
 
     fn blank_disk(env: &Env<'_>) -> Disk {
         match env.me {
@@ -115,7 +116,8 @@ impl Protocol for Group {
                 None
             }
             Disk::Consumer(ids) => {
-                let consumer = Consumer::start(*ids + 1, cx);
+                // The time makes the id newer than any that a lost disk held. In a search it stands still.
+                let consumer = Consumer::start(cx.monotonic_us().max(*ids + 1), cx);
                 *ids = consumer.ticket.member;
                 Some(consumer)
             }

@@ -8,6 +8,8 @@ use std::fmt;
 pub type Offset = u32;
 /// Counts the group's rebalances. A consumer that has not joined yet has 0.
 pub type Generation = u32;
+/// Tells a consumer's memberships apart. A later one has a higher id.
+pub type MemberId = i64;
 /// An offset for some of the partitions.
 pub type Offsets = [Option<Offset>; PARTITIONS_MAX];
 /// The seat of the member that gets each partition.
@@ -42,7 +44,7 @@ impl fmt::Display for Partitions {
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct Ticket {
     /// With its node, this is its member id. In Kafka the coordinator hands those out.
-    pub member: u32,
+    pub member: MemberId,
     pub generation: Generation,
 }
 

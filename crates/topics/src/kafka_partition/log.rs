@@ -1,6 +1,7 @@
 //! A replica's log, with its high watermark and the part that has reached the disk.
 
 use crate::common::letter::Letter;
+use engine::sim::pages::Pages;
 
 /// A position in the log, from 0.
 pub type Offset = usize;
@@ -23,7 +24,7 @@ pub struct Record {
 
 #[derive(Clone, PartialEq, Hash, Debug, Default)]
 pub struct Log {
-    pub records: Vec<Record>,
+    pub records: Pages<Record>,
     /// The replica knows that the records below this offset are committed.
     pub high_watermark: Offset,
     /// The records from this offset on are only in the page cache.
@@ -47,7 +48,7 @@ impl Log {
     /// The latest epoch of the log that is not above `epoch`, and the offset at which it ends.
     pub fn end_of(&self, epoch: Option<Epoch>) -> (Option<Epoch>, Offset) {
         let end = self.records.partition_point(|record| Some(record.epoch) <= epoch);
-        (self.records[..end].last().map(|record| record.epoch), end)
+        (end.checked_sub(1).and_then(|last| self.records.get(last)).map(|record| record.epoch), end)
     }
 
     pub fn truncate(&mut self, end: Offset) {

@@ -44,7 +44,7 @@ static PARTITION: Erased<Partition> = Erased::new();
 /// The algorithm of lesson 4's deep dive on Kafka.
 pub const TOPIC: Topic = Topic {
     number: 107,
-    revision: 0,
+    revision: 1,
     algorithms: &[Entry {
         id: "kafka-partition",
         name: "Kafka partition",
@@ -123,6 +123,8 @@ pub(crate) enum Timer {
     Refetch,
     #[timer("flush", "write the page cache to disk now")]
     Flush,
+    #[timer("metadata refresh", "ask who leads now")]
+    FindLeader,
     #[timer("fetch wait", "answer the fetch now", first_code = 16)]
     FetchWait(NodeId),
     #[timer("replica lag", "count the follower as lagging now", first_code = 32)]
@@ -140,6 +142,7 @@ impl Protocol for Partition {
     type Ghost = spec::ghost::Ghost;
 
     const PARAMS: &'static [ParamSpec] = params::PARAMS;
+    const EVENTS_VERSION: u16 = 3;
 
     fn blank_disk(env: &Env<'_>) -> Disk {
         match env.me {
@@ -181,10 +184,10 @@ impl Protocol for Partition {
             }
             (Disk::Controller(controller), _) => controller.on_message(from, message, cx),
             (Disk::Consumer(position), Memory::Client(route)) => {
-                route.hear(message);
+                route.hear(message, cx);
                 clients::read(position, message, cx);
             }
-            (_, Memory::Client(route)) => route.hear(message),
+            (_, Memory::Client(route)) => route.hear(message, cx),
             _ => {}
         }
     }
@@ -196,6 +199,7 @@ impl Protocol for Partition {
             (Disk::Controller(controller), _, Timer::Session(broker)) => {
                 controller.fence(broker, cx);
             }
+            (_, Memory::Client(_), Timer::FindLeader) => clients::keep_asking(cx),
             (Disk::Producer(next), Memory::Client(route), _) => clients::produce(next, route, cx),
             (Disk::Consumer(position), Memory::Client(route), _) => {
                 clients::poll(*position, route, cx);

@@ -6,12 +6,12 @@ use crate::kafka_group::params::{
     AUTO_COMMIT, HEARTBEAT, PARTITIONS, REVOKE_FIRST, STATIC, is_cooperative,
 };
 use crate::kafka_group::state::{
-    Assignment, Consumer, Member, Offsets, Partitions, Standing, Task, Ticket,
+    Assignment, Consumer, Member, MemberId, Offsets, Partitions, Standing, Task, Ticket,
 };
 use crate::kafka_group::{COORDINATOR, Cx, Timer};
 
 impl Consumer {
-    pub fn start(member: u32, cx: &mut Cx<'_>) -> Self {
+    pub fn start(member: MemberId, cx: &mut Cx<'_>) -> Self {
         let mut consumer = Consumer {
             ticket: Ticket { member, generation: 0 },
             standing: Standing::Outside,

@@ -5,6 +5,7 @@ use crate::common::text::{seconds, several};
 use crate::kafka_group::message::Message;
 use crate::kafka_group::params::{SESSION, STATIC, batch_us};
 use crate::kafka_group::spec::ghost::Record;
+use crate::kafka_group::spec::stalls::why_all_wait;
 use crate::kafka_group::spec::{
     consumers, coordinator, is_looping, is_settled, members, rebalance_us,
 };
@@ -52,9 +53,8 @@ fn stopped(after: &After<'_>) -> Option<Answer> {
             "Nobody can fetch or commit: the coordinator is down, and here it also holds the topic.",
         ));
     }
-    able(after).is_empty().then(|| {
-        Answer::waiting("No running consumer can reach the coordinator, so the lag only grows.")
-    })
+    let why = why_all_wait(after.world())?;
+    Some(Answer::waiting(format!("The lag only grows: {why}.")))
 }
 
 /// A member whose link is cut in one direction only.
@@ -75,7 +75,7 @@ fn looping(after: &After<'_>) -> Option<Answer> {
     after.fired("poll-overrun").filter(|_| is_looping(after.ghost()))?;
     let node = after.event().actor?;
     Some(Answer::harmful(format!(
-        "Node {node} leaves in mid-batch, since it can't poll in time. No offset moves, and work is repeated."
+        "Node {node} leaves in mid-batch, since it can't poll in time. Its offsets stand still, and work is repeated."
     )))
 }
 

@@ -3,7 +3,7 @@
 mod free_play;
 mod scene;
 
-use super::message::{Message, share};
+use super::message::share;
 use super::spec::ghost::Ghost;
 use super::spec::{self, Nodes, facts};
 use super::state::{Consumer, Coordinator, Partitions, Phase, Standing, Task};
@@ -11,9 +11,9 @@ use super::{COORDINATOR, Disk, Group, Timer};
 use engine::sim::free_play::{FreePlay, Work};
 use engine::sim::scene::{Scene, Staging};
 use engine::sim::{
-    Actor, Assumption, Cast, Cell, Exchange, Exhibit, Fact, Figure, Invariant, Layout, Ledger,
-    LedgerRow, Liveness, NodeId, NodeView, Observe, Params, Role, Shape, Tone, Trace, Transition,
-    Tuning, list,
+    Actor, Assumption, Cast, Cell, Exhibit, Fact, Figure, Invariant, Layout, Ledger, LedgerRow,
+    Liveness, NodeId, NodeView, Observe, Params, Role, Shape, Tone, Trace, Transition, Tuning,
+    list,
 };
 
 impl Observe for Group {
@@ -52,9 +52,6 @@ impl Observe for Group {
     }
     fn is_vital(_: &Nodes<'_>, node: NodeId) -> bool {
         node == COORDINATOR
-    }
-    fn exchange(message: &Message) -> Option<Exchange> {
-        spec::exchange(message)
     }
     fn role(disk: &Disk, memory: &Option<Consumer>) -> Role {
         let Some(consumer) = memory else {

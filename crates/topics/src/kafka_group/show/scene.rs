@@ -3,7 +3,7 @@
 use crate::common::scene::{crashing, dress_messages, dress_nodes, hue, meaning, timer_span};
 use crate::common::text::{how_often, several};
 use crate::kafka_group::message::Message;
-use crate::kafka_group::params::POLL_INTERVAL;
+use crate::kafka_group::params::{POLL_INTERVAL, STATIC};
 use crate::kafka_group::spec::ghost::{Ghost, Record, holder};
 use crate::kafka_group::spec::{Nodes, consumers, coordinator, is_looping, members, owner};
 use crate::kafka_group::state::{Consumer, Coordinator, Partitions, Phase, Standing, Task};
@@ -121,7 +121,12 @@ fn headline(cluster: &Nodes<'_>, ghost: &Ghost, group: &Coordinator) -> Headline
     let lag = group.ends.iter().sum::<u32>().saturating_sub(group.committed.iter().sum());
     let lag = thousands(lag.into());
     if is_looping(ghost) {
-        return Headline::harm(format!("Rebalance loop: no commit, lag {lag}"));
+        // A static member that overruns takes its own place again, without a rebalance.
+        if ghost.overruns >= 2 && !cluster.params().on(STATIC) {
+            return Headline::harm(format!("Rebalance loop: no commit, lag {lag}"));
+        }
+        let stuck = ghost.overruns_at.iter().filter(|count| **count > 0).count();
+        return Headline::harm(format!("No commit in {}, lag {lag}", several(stuck, "partition")));
     }
     let harmed = |records: &[Record], what: &str| {
         Headline::harm(format!("{} {what}, lag {lag}", several(records.len(), "record")))
@@ -151,7 +156,8 @@ fn headline(cluster: &Nodes<'_>, ghost: &Ghost, group: &Coordinator) -> Headline
             format!("Nobody reads {}, lag {lag}", several(unowned, "partition"))
         }
         Phase::Stable if ghost.repeated.last().is_some_and(is_in_view) => {
-            format!("Offsets move after {}, lag {lag}", several(ghost.repeated.len(), "repeat"))
+            let repeats = ghost.repeated.iter().map(|record| usize::from(ghost.times(*record) - 1));
+            format!("Offsets move after {}, lag {lag}", several(repeats.sum(), "repeat"))
         }
         Phase::Stable if working == all => {
             format!("{} at work, lag {lag}", several(all, "consumer"))

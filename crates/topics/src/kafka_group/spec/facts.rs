@@ -107,6 +107,15 @@ pub const ALL: &[Fact<Group>] = &[
             Some(about.with("stopped", absence.stopped.len()))
         },
     ),
+    Fact::milestone(
+        "rebalance-missed",
+        "The rebalance times out, and the coordinator removes node {node}.",
+        |seen| {
+            let Choice::Fire(timer) = seen.step().choice else { return None };
+            let late = before(seen)?.members.iter().find(|member| !member.has_rejoined)?;
+            (timer.code == Timer::Rebalance.code()).then(|| Bindings::node(late.node))
+        },
+    ),
 ];
 
 fn handled(seen: &Seen<'_>) -> Option<Record> {

@@ -1,9 +1,13 @@
 //! How often each record was handled, and what a restart has cost the other consumers.
 
 use super::{Nodes, consumers, coordinator, is_settled, members};
+use crate::kafka_group::message::Message;
 use crate::kafka_group::state::{Consumer, Offset, Partitions, Standing, Task};
 use crate::kafka_group::{CONSUMERS_MAX, COORDINATOR, Group, PARTITIONS_MAX, Timer};
 use engine::sim::{Choice, NodeId, Timers, Transition};
+
+/// So many requests without an answer are too many for a slow network to explain.
+pub const ASKED_IN_VAIN: u8 = 6;
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct Record {
@@ -36,7 +40,7 @@ pub enum News {
 struct Glimpse {
     handling: Option<Record>,
     is_member: bool,
-    owns_some: bool,
+    owned: Partitions,
 }
 
 impl Glimpse {
@@ -45,7 +49,7 @@ impl Glimpse {
         Glimpse {
             handling: batch.map(|span| Record { partition: span.partition, offset: span.start }),
             is_member: consumer.standing != Standing::Outside,
-            owns_some: !Partitions::of(&consumer.positions).is_empty(),
+            owned: Partitions::of(&consumer.positions),
         }
     }
 }
@@ -66,6 +70,11 @@ pub struct Ghost {
     pub set_back: Option<usize>,
     /// How often a consumer has overrun the poll interval since an offset last rose.
     pub overruns: u32,
+    /// The same for each partition, by its owner and its own offset.
+    pub overruns_at: [u32; PARTITIONS_MAX],
+    /// By the node's number: how many fetches and commits a consumer has sent since it last got an answer,
+    /// up to [`ASKED_IN_VAIN`].
+    pub unanswered: [u8; CONSUMERS_MAX as usize + 1],
     /// The partitions whose committed offsets have risen since the last overrun.
     pub moving: [bool; PARTITIONS_MAX],
     pub absence: Option<Absence>,
@@ -82,6 +91,7 @@ impl Ghost {
         self.news = None;
         if let Some(node) = seen.actor().filter(|node| *node != COORDINATOR) {
             self.note_consumer(node, seen);
+            self.note_asking(node, seen);
         }
         self.note_commit(seen);
         self.note_skipped(seen);
@@ -94,7 +104,8 @@ impl Ghost {
     }
 
     fn note_consumer(&mut self, node: NodeId, seen: &Transition<'_, Group>) {
-        let after = seen.memory(node).and_then(Option::as_ref).map(Glimpse::of).unwrap_or_default();
+        let consumer = seen.memory(node).and_then(Option::as_ref);
+        let after = consumer.map(Glimpse::of).unwrap_or_default();
         let before = std::mem::replace(&mut self.consumers[node.index()], after);
         let has_fired = |timer: Timer| matches!(seen.step().choice, Choice::Fire(id) if id.code == timer.code());
 
@@ -103,6 +114,12 @@ impl Ghost {
         } else if before.is_member && has_fired(Timer::PollInterval) {
             self.news = Some(News::Overrun);
             self.overruns += 1;
+            for (partition, position) in
+                consumer.iter().flat_map(|own| own.positions.iter().enumerate())
+            {
+                let has_uncommitted = *position > Some(self.committed[partition]);
+                self.overruns_at[partition] += u32::from(has_uncommitted);
+            }
             self.moving = Default::default();
         }
 
@@ -111,10 +128,26 @@ impl Ghost {
         } else if let Some(absence) =
             self.absence.as_mut().filter(|absence| absence.members_after.is_none())
         {
-            let has_stopped = before.owns_some && !after.owns_some && node != absence.node;
+            let has_stopped =
+                !before.owned.is_empty() && after.owned.is_empty() && node != absence.node;
             if has_stopped && !absence.stopped.contains(&node) {
                 absence.stopped.push(node);
             }
+        }
+    }
+
+    fn note_asking(&mut self, node: NodeId, seen: &Transition<'_, Group>) {
+        let count = &mut self.unanswered[node.index()];
+        let is_answered =
+            matches!(seen.delivered(), Some((_, Message::Records(_) | Message::Committed { .. })));
+        if is_answered || self.consumers[node.index()].owned.is_empty() {
+            *count = 0;
+        }
+        if seen
+            .sent()
+            .any(|(_, sent)| matches!(sent, Message::Fetch { .. } | Message::OffsetCommit { .. }))
+        {
+            *count = ASKED_IN_VAIN.min(*count + 1);
         }
     }
 
@@ -138,6 +171,7 @@ impl Ghost {
             } else if offset > before {
                 self.news = Some(News::Committed(Record { partition, offset }));
                 self.overruns = 0;
+                self.overruns_at[partition] = 0;
                 self.moving[partition] = true;
             }
         }

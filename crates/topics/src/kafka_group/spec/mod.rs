@@ -2,16 +2,14 @@
 
 pub mod facts;
 pub mod ghost;
+pub mod stalls;
 
-use super::message::Message;
 use super::params::{BACKLOG, Commit, HEARTBEAT, PARTITIONS, POLL_INTERVAL, SESSION, batch_us};
-use super::state::{Consumer, Coordinator, Phase, Standing, Task};
+use super::state::{Consumer, Coordinator, Phase, Standing};
 use super::{COORDINATOR, Group};
 use crate::common::sources::FIXED_SETTING;
 use crate::common::timing::{PROMPT, TIMERS_FIT, is_prompt};
-use engine::sim::{
-    Assumption, Broken, Cluster, Exchange, Invariant, Liveness, NodeId, Params, Status, World,
-};
+use engine::sim::{Assumption, Broken, Cluster, Invariant, Liveness, NodeId, Params};
 use ghost::{Ghost, Record};
 
 pub type Nodes<'a> = Cluster<'a, Group>;
@@ -65,6 +63,7 @@ pub const ASSUMPTIONS: &[Assumption] = &[
         SEMANTICS,
         |params, _| Commit::of(params) != Commit::Before,
     )
+    .formerly("offsets were committed before the work")
     .only(&[NONE_SKIPPED]),
     Assumption::given(
         [
@@ -75,8 +74,9 @@ pub const ASSUMPTIONS: &[Assumption] = &[
         SEMANTICS,
         |params, _| Commit::of(params) == Commit::Before,
     )
+    .formerly("offsets were committed after the work")
     .only(&[NONE_REPEATED]),
-    Assumption::durable_disks(SEMANTICS),
+    Assumption::durable_disks(SEMANTICS).except(|_, node| node != COORDINATOR),
     Assumption::fixed(
         [
             "same-topic",
@@ -95,6 +95,7 @@ pub const ASSUMPTIONS: &[Assumption] = &[
         CONFIGS,
         |params, _| batch_us(params) < params.us(POLL_INTERVAL),
     )
+    .formerly("a full batch took longer than max.poll.interval.ms")
     .only(&[SETTLES]),
     Assumption::given(
         [
@@ -105,6 +106,7 @@ pub const ASSUMPTIONS: &[Assumption] = &[
         CONFIGS,
         |params, _| params.us(SESSION) > 2 * params.us(HEARTBEAT),
     )
+    .formerly("the session was too short for the heartbeats")
     .only(&[SETTLES]),
     TIMERS_FIT.only(&[SETTLES]),
     Assumption::right_timers(CONFIGS).only(&[SETTLES]),
@@ -116,12 +118,12 @@ pub const LIVENESS: &[Liveness] = &[Liveness::new(
     SETTLES,
     "A rebalance ends, and every partition has a running owner.",
     |params, _| 3 * rebalance_us(params),
-    |world| is_settled(&world.cluster()),
+    |world| is_shared_out(&world.cluster()),
 )
 .moves_with(&["record-handled"])
 .holding_up_work()
-.behind_when(why_all_wait)
-.starved_when(why_some_wait)];
+.behind_when(stalls::why_all_wait)
+.starved_when(stalls::why_some_wait)];
 
 fn has_none(records: &[Record], what: &str) -> Result<(), Broken> {
     let Some(Record { partition, offset }) = records.first() else { return Ok(()) };
@@ -170,61 +172,22 @@ pub fn owner(cluster: &Nodes<'_>, partition: usize) -> Option<NodeId> {
     members(cluster).find(|(_, member)| member.positions[partition].is_some()).map(|(node, _)| node)
 }
 
-/// Whether the group is stable, every member has taken up its share, and no partition is left over.
+/// Whether no rebalance is under way, and every partition has an owner.
+fn is_shared_out(cluster: &Nodes<'_>) -> bool {
+    coordinator(cluster).is_some_and(|coordinator| {
+        coordinator.phase == Phase::Stable
+            && (0..coordinator.ends.len()).all(|partition| owner(cluster, partition).is_some())
+    })
+}
+
+/// Whether every member has taken up its share too, also one that gets nothing.
 pub fn is_settled(cluster: &Nodes<'_>) -> bool {
     let Some(coordinator) = coordinator(cluster) else { return false };
     let stable = || members(cluster).filter(|(_, member)| member.standing == Standing::Stable);
-    coordinator.phase == Phase::Stable
-        && stable().count() == coordinator.members.len()
-        && (0..coordinator.ends.len()).all(|partition| owner(cluster, partition).is_some())
+    stable().count() == coordinator.members.len() && is_shared_out(cluster)
 }
 
-/// Whether consumers keep leaving in the middle of their batches, so that no offset moves.
+/// Whether consumers keep leaving in the middle of their batches, so that some offset never moves.
 pub fn is_looping(ghost: &Ghost) -> bool {
-    ghost.overruns >= 2
-}
-
-/// A consumer that joins with partitions in hand is still at work, so it is not kept waiting.
-pub fn exchange(message: &Message) -> Option<Exchange> {
-    match message {
-        Message::JoinGroup { owned, .. } => owned.is_empty().then_some(Exchange::Asks),
-        Message::SyncGroup { .. } | Message::Fetch { .. } | Message::OffsetCommit { .. } => {
-            Some(Exchange::Asks)
-        }
-        Message::Synced { .. } | Message::Records(_) | Message::Committed { .. } => {
-            Some(Exchange::Serves)
-        }
-        _ => None,
-    }
-}
-
-fn can_work(world: &World, node: NodeId) -> bool {
-    let is_cut = world.is_cut(node, COORDINATOR) || world.is_cut(COORDINATOR, node);
-    world.status(node) == Status::Up && !is_cut
-}
-
-fn why_all_wait(world: &World) -> Option<&'static str> {
-    let cluster = world.cluster::<Group>();
-    if !consumers(&cluster).any(|(node, _)| can_work(world, node)) {
-        return Some("no consumer can reach the coordinator");
-    }
-    let coordinator = coordinator(&cluster)?;
-    let mut awaited = coordinator.members.iter().filter(|member| !member.has_rejoined);
-    let is_gone = awaited.any(|member| {
-        let is_same = |consumer: &Consumer| consumer.ticket.member == member.joined_with.member;
-        let process = cluster.memory(member.node).and_then(Option::as_ref);
-        !can_work(world, member.node) || !process.is_some_and(is_same)
-    });
-    is_gone.then_some("the group waits for a silent member's session to end")
-}
-
-fn why_some_wait(world: &World) -> Option<&'static str> {
-    let cluster = world.cluster::<Group>();
-    let is_overrunning = |consumer: &Consumer| {
-        consumer.standing == Standing::Outside && matches!(consumer.task, Task::Handling(_))
-    };
-    let is_too_slow = batch_us(world.params()) >= world.params().us(POLL_INTERVAL);
-    let has_overrun = world.ghost::<Group>()?.overruns > 0 && is_too_slow;
-    (has_overrun || consumers(&cluster).any(|(_, consumer)| is_overrunning(consumer)))
-        .then_some("a batch takes longer than max.poll.interval.ms")
+    ghost.overruns >= 2 || ghost.overruns_at.iter().any(|count| *count >= 2)
 }

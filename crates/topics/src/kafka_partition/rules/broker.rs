@@ -62,7 +62,7 @@ impl BrokerDisk {
 pub fn append(log: &mut Log, records: &[Record], cx: &mut Cx<'_>) {
     cx.rule("write to the page cache");
     let was_flushed = log.flushed == log.end();
-    log.records.extend(records);
+    log.records.extend(records.iter().copied());
     if cx.us(WRITE_BACK) == 0 {
         log.flushed = log.end();
     } else if was_flushed {

@@ -8,6 +8,8 @@ use engine::sim::NodeId;
 
 /// The time between two polls of the consumer.
 const POLL_US: u64 = 1_000_000;
+/// A client without answers asks who leads at least this often.
+const ASK_US: u64 = 1_000_000;
 
 /// Where a client sends its requests.
 #[derive(Clone, PartialEq, Hash, Debug)]
@@ -29,6 +31,9 @@ pub fn produce(next: &mut Serial, route: &mut Route, cx: &mut Cx<'_>) {
     route.send(Message::Produce { serial: *next, acks: Acks::of(cx.params()) }, cx);
     *next += 1;
     cx.set_timer(Timer::Send, cx.us(SEND));
+    if cx.us(SEND) > ASK_US {
+        cx.set_timer(Timer::FindLeader, ASK_US);
+    }
 }
 
 pub fn poll(position: Offset, route: &mut Route, cx: &mut Cx<'_>) {
@@ -43,6 +48,12 @@ pub fn read(position: &mut Offset, message: &Message, cx: &mut Cx<'_>) {
         cx.rule("read records");
         *position = offset + records.len();
     }
+}
+
+/// The producer doesn't wait for its next record to ask, or that one would take the old route too.
+pub fn keep_asking(cx: &mut Cx<'_>) {
+    find_leader(cx);
+    cx.set_timer(Timer::FindLeader, ASK_US);
 }
 
 /// A real client asks one broker after the other, many times a second.
@@ -62,13 +73,16 @@ impl Route {
         cx.send(self.leader, request);
     }
 
-    pub fn hear(&mut self, message: &Message) {
+    pub fn hear(&mut self, message: &Message, cx: &mut Cx<'_>) {
         match *message {
             Message::Leader { leader: Some(leader), epoch } if epoch > self.epoch => {
                 self.leader = leader;
                 self.epoch = epoch;
             }
-            Message::Acknowledged { .. } | Message::Consumed { .. } => self.is_in_doubt = false,
+            Message::Acknowledged { .. } | Message::Consumed { .. } => {
+                self.is_in_doubt = false;
+                cx.cancel_timer(Timer::FindLeader);
+            }
             _ => {}
         }
     }

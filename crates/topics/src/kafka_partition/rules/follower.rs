@@ -7,7 +7,8 @@ use crate::kafka_partition::params::{CUT_BY_EPOCH, FETCH_WAIT};
 use crate::kafka_partition::{Cx, Timer};
 use engine::sim::NodeId;
 
-/// How long it waits for an answer, beyond the time for which the leader may hold a fetch.
+/// How long it waits for an answer, beyond the time for which the leader may hold a fetch. Kafka has one
+/// fetch in flight, and leaves repeating it to TCP.
 const PATIENCE_US: u64 = 500_000;
 
 pub struct Follower<'a> {

@@ -11,7 +11,7 @@ use crate::kafka_partition::{BROKERS_MAX, Cx, PRODUCER, Timer, brokers, controll
 use engine::sim::NodeId;
 
 /// The most records in one answer. Kafka's limit is in bytes.
-const BATCH_MAX: usize = 8;
+const BATCH_MAX: usize = 64;
 
 /// What the leader knows of a follower.
 #[derive(Clone, Copy, PartialEq, Hash, Debug, Default)]
@@ -131,8 +131,11 @@ impl Leader<'_> {
         let progress = &mut self.office.followers[follower.index()];
         let has_caught_up =
             fetch.offset >= end || (progress.end.is_some() && fetch.offset >= progress.leader_end);
+        // A repeat may have crossed the answer. It must not raise the mark that the next fetch has to reach.
+        let is_repeat = progress.end >= Some(fetch.offset) && !has_caught_up;
+        let leader_end = if is_repeat { progress.leader_end } else { end };
         *progress =
-            Progress { end: Some(fetch.offset), leader_end: end, held: Some(fetch), ..*progress };
+            Progress { end: Some(fetch.offset), leader_end, held: Some(fetch), ..*progress };
         if has_caught_up {
             self.note_caught_up(follower, cx);
         }
@@ -169,7 +172,8 @@ impl Leader<'_> {
     }
 
     fn batch(&self, from: Offset, end: Offset) -> Vec<Record> {
-        self.log.records[..end].iter().skip(from).take(BATCH_MAX).copied().collect()
+        let count = end.saturating_sub(from).min(BATCH_MAX);
+        self.log.records.iter_from(from).take(count).copied().collect()
     }
 
     fn note_caught_up(&mut self, follower: NodeId, cx: &mut Cx<'_>) {
@@ -202,7 +206,7 @@ impl Leader<'_> {
         let answered =
             self.office.waiting.partition_point(|offset| (*offset as Offset) < committed);
         for offset in self.office.waiting.drain(..answered).map(|offset| offset as Offset) {
-            let serial = self.log.records[offset].serial;
+            let Some(&Record { serial, .. }) = self.log.records.get(offset) else { continue };
             cx.send(PRODUCER, Message::Acknowledged { serial, offset, acks: Acks::All });
         }
     }

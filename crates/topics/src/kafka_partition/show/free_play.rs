@@ -7,12 +7,13 @@ use crate::kafka_partition::log::letter;
 use crate::kafka_partition::message::Message;
 use crate::kafka_partition::params::{Acks, CUT_BY_EPOCH, loses_page_cache};
 use crate::kafka_partition::rules::controller::Election;
-use crate::kafka_partition::spec::{acting_leader, decided, recovery_us, why_stalled};
+use crate::kafka_partition::spec::stalls::{addressed_leader, why_stalled, why_unread};
+use crate::kafka_partition::spec::{acting_leader, decided, recovery_us};
 use crate::kafka_partition::{
     BROKERS_MAX, Disk, PRODUCER, Partition, SUPPORTING, consumer, controller,
 };
 use engine::sim::free_play::{Aftermath, Answer, Fault};
-use engine::sim::{Messages, Params};
+use engine::sim::{Messages, Params, Status};
 
 type After<'a> = Aftermath<'a, Partition>;
 
@@ -80,8 +81,11 @@ fn failed_over(after: &After<'_>) -> Option<Answer> {
     let says = format!("Node {leader} {who}: it takes over, and loses no acknowledged record.");
 
     let (_, known) = acting_leader(after)?;
-    Some(if !after.can_talk(PRODUCER, leader) {
+    let world = after.world();
+    Some(if world.status(PRODUCER) != Status::Up || world.is_cut(PRODUCER, leader) {
         Answer::waiting(format!("{says} But it gets nothing from the producer."))
+    } else if world.is_cut(leader, PRODUCER) {
+        Answer::waiting(format!("{says} But its answers don't reach the producer."))
     } else if known.is_under_min_isr() {
         Answer::waiting(format!("{says} It commits nothing until {} are in sync.", known.min_isr))
     } else if Acks::of(after.params()) == Acks::None {
@@ -113,6 +117,13 @@ fn bystander(after: &After<'_>) -> Option<Answer> {
 fn stopped(after: &After<'_>) -> Option<Answer> {
     let decided = decided(after)?;
     if after.fired("leaderless").is_some() {
+        if let Some((leader, _)) = addressed_leader(after, PRODUCER)
+            && why_stalled(after.world()).is_none()
+        {
+            return Some(Answer::harmless(format!(
+                "The controller has fenced node {leader}, which hasn't heard of that. Writes go on there, but no broker can be replaced."
+            )));
+        }
         let candidates = decided.metadata.isr.with(decided.elr);
         let awaited = named(after.world(), &Vec::from_iter(candidates.iter()));
         return Some(Answer::waiting(format!(
@@ -247,10 +258,8 @@ fn settled(after: &After<'_>) -> Option<Answer> {
     let (leader, known) = acting_leader(after)?;
     let size = several(known.isr.count() as usize, "replica");
     let says = format!("Writes go on at node {leader}, with {size} in sync.");
-    let reader = consumer(after.nodes());
-    Some(if !after.is_down(reader) && !after.can_talk(reader, leader) {
-        Answer::waiting(format!("{says} But the consumer can't reach it."))
-    } else {
-        Answer::harmless(says)
+    Some(match why_unread(after.world()) {
+        Some(why) => Answer::waiting(format!("{says} But {why}.")),
+        None => Answer::harmless(says),
     })
 }

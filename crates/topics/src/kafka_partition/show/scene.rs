@@ -15,6 +15,7 @@ use crate::kafka_partition::message::Message;
 use crate::kafka_partition::params::{Acks, loses_page_cache, min_in_sync};
 use crate::kafka_partition::rules::controller::Controller;
 use crate::kafka_partition::spec::ghost::{Claims, Ghost};
+use crate::kafka_partition::spec::stalls::{addressed_leader, why_stalled};
 use crate::kafka_partition::spec::{Nodes, acting_leader, decided};
 use crate::kafka_partition::{Disk, PRODUCER, brokers, consumer, controller};
 use engine::sim::scene::{
@@ -187,7 +188,13 @@ fn headline(
     let metadata = decided.metadata;
     let size = metadata.isr.count();
     let Some(leader) = metadata.leader else {
-        return Headline::harm("No leader: nothing is written or read");
+        return match addressed_leader(cluster, PRODUCER) {
+            Some(_) if why_stalled(cluster.world()).is_none() => {
+                Headline::calm("The leader works on, unaware that it is fenced")
+            }
+            Some(_) => Headline::harm("No leader that the controller knows of"),
+            None => Headline::harm("No leader: nothing is written or read"),
+        };
     };
     if metadata.is_under_min_isr() {
         let is_refused = Acks::of(cluster.params()) == Acks::All;

@@ -92,6 +92,10 @@ pub const ALL: &[Fact<Partition>] = &[
         "Node {node} leads as {kind} without {record}, which the consumer read at node {other}.",
         |seen| lost(&seen.ghost().read),
     ),
+    Fact::detail("record-read", "Node {node} reads up to {record}.", |seen| {
+        let (id, Message::Consumed { records, .. }) = seen.delivered()? else { return None };
+        Some(Bindings::node(id.to).with("record", letter(records.last()?.serial)))
+    }),
 ];
 
 /// The metadata before and after a step of the controller.

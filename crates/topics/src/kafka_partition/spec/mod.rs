@@ -2,6 +2,7 @@
 
 pub mod facts;
 pub mod ghost;
+pub mod stalls;
 
 use super::log::letter;
 use super::metadata::Metadata;
@@ -10,7 +11,7 @@ use super::params::{
     loses_page_cache, min_in_sync,
 };
 use super::rules::controller::Controller;
-use super::{PRODUCER, Partition, broker_numbers, controller};
+use super::{PRODUCER, Partition, broker_numbers, consumer, controller};
 use crate::common::sources::FIXED_SETTING;
 use crate::common::timing::{PROMPT, is_prompt};
 use engine::sim::{
@@ -51,14 +52,17 @@ pub const ASSUMPTIONS: &[Assumption] = &[
         DESIGN,
         |params, _| Acks::of(params) != Acks::Leader,
     )
+    .formerly("acks=1 was set, which waits for no follower")
     .only(&[ACKNOWLEDGED_KEPT]),
     Assumption::given(
         ["clean-elections", "Unclean elections are off.", "unclean elections are on"],
         DESIGN,
         |params, _| !params.on(UNCLEAN),
     )
+    .formerly("unclean elections were on")
     .only(SAFETY),
-    Assumption::durable_disks(DESIGN),
+    Assumption::durable_disks(DESIGN)
+        .except(|world, node| node == PRODUCER || node == consumer(world.nodes())),
     Assumption::crashes_at_most(KIP_966, power_cuts_tolerated)
         .worded(
             "No broker loses its page cache. With eligible leader replicas, fewer than min.insync.replicas may crash.",
@@ -117,7 +121,8 @@ pub const LIVENESS: &[Liveness] =
     &[Liveness::new(STORED, "The producer's records get stored.", recovery_us, is_served)
         .moves_with(&["record-stored"])
         .holding_up_work()
-        .behind_when(why_stalled)];
+        .behind_when(stalls::why_stalled)
+        .starved_when(stalls::why_unread)];
 
 fn are_kept(claims: &Claims, verb: &str) -> Result<(), Broken> {
     let Some((claim, reign)) = claims.lost.first() else { return Ok(()) };
@@ -161,26 +166,4 @@ pub fn acting_leader(cluster: &Nodes<'_>) -> Option<(NodeId, Metadata)> {
     let leader = elected.leader?;
     let known = cluster.memory(leader)?.broker()?.metadata?;
     (known.epoch == elected.epoch).then_some((leader, known))
-}
-
-pub fn why_stalled(world: &World) -> Option<&'static str> {
-    let cluster = world.cluster::<Partition>();
-    let Some(leader) = decided(&cluster)?.metadata.leader else {
-        return Some("the partition has no leader");
-    };
-    let is_away = |node| {
-        world.status(node) != Status::Up || world.is_cut(node, leader) || world.is_cut(leader, node)
-    };
-    if is_away(leader) {
-        return Some("the leader has stopped");
-    }
-    if is_away(PRODUCER) {
-        return Some("the producer can't reach the leader");
-    }
-
-    let (_, known) = acting_leader(&cluster).filter(|_| Acks::of(world.params()) == Acks::All)?;
-    if known.is_under_min_isr() {
-        return Some("fewer replicas are in sync than min.insync.replicas");
-    }
-    known.isr.iter().any(is_away).then_some("the leader waits for a follower that it can't reach")
 }
