@@ -13,6 +13,7 @@ mod members;
 #[path = "../kit/parallel.rs"]
 mod parallel;
 mod pictures;
+mod reports;
 #[path = "../kit/seeds.rs"]
 mod seeds;
 mod sweep;

@@ -4,6 +4,7 @@
 //! With `--nocapture`, it prints what the picture said in each run.
 
 mod blame;
+mod parties;
 mod stalls;
 
 use crate::parallel;
@@ -17,8 +18,8 @@ use faultline::scenario::Scenario;
 use faultline::sim::Intervention::{Do, Network};
 use faultline::sim::tuning::{Changed, SIZE, Settings};
 use faultline::sim::{
-    Argument, ArgumentKind, Choice, CommandCall, CommandId, Conditions, Latency, NodeId, Outcome,
-    ParamKind, ParamSpec, Scope, Setup, Timeline,
+    Argument, ArgumentKind, Bindings, Choice, CommandCall, CommandId, Conditions, Latency, NodeId,
+    Outcome, ParamKind, ParamSpec, Scope, Setup, Timeline,
 };
 use faultline::topics::{self, TOPICS};
 use std::path::Path;
@@ -78,13 +79,15 @@ struct Variant {
 struct Watched {
     /// When work got done.
     work_us: Vec<u64>,
+    /// Whom each of those served.
+    served: Vec<Bindings>,
     /// The run at its end.
     run: Timeline,
     said: Vec<(Option<Verdict>, Option<Failure>)>,
 }
 
-fn lines() -> Vec<Vec<String>> {
-    let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/stress/sweep.txt");
+fn lines(name: &str) -> Vec<Vec<String>> {
+    let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/stress").join(name);
     let text = std::fs::read_to_string(file).unwrap();
     let lines = text.lines().filter(|line| !line.is_empty() && !line.starts_with('#'));
     lines.map(|line| line.split('|').map(|cell| cell.trim().to_owned()).collect()).collect()
@@ -117,13 +120,13 @@ impl Work {
         }
     }
 
-    /// When it got done, from this moment on. A trace keeps only its last events, so ask often.
-    fn times_us(&self, run: &Timeline, from_us: u64) -> Vec<u64> {
+    /// When it got done and for whom, from this moment on. A trace keeps only its last events, so ask often.
+    fn done(&self, run: &Timeline, from_us: u64) -> Vec<(u64, Bindings)> {
         match self {
             Work::Fact(fact) => {
                 let own = run.fired().iter().filter(|fired| fired.fact == *fact);
                 let own = own.filter(|fired| fired.time_us >= from_us);
-                own.map(|fired| fired.time_us).collect()
+                own.map(|fired| (fired.time_us, fired.bindings.clone())).collect()
             }
             Work::Message(kind) => {
                 let latest = run.record().trace.events().rev();
@@ -132,14 +135,19 @@ impl Work {
                         let flight = event.message.as_ref()?;
                         let is_it = matches!(event.choice(), Some(Choice::Deliver(_)))
                             && run.setup().algorithm.kind(&*flight.payload) == *kind;
-                        is_it.then_some(event.time_us)
+                        is_it.then(|| (event.time_us, Bindings::node(flight.id.to)))
                     });
                 arrivals.collect()
             }
             Work::Request(_) => {
-                let ends = run.clock().world().operations().iter().flat_map(|asked| &asked.done);
-                let done = ends.filter(|(_, outcome)| matches!(outcome, Outcome::Done(_)));
-                done.map(|(time_us, _)| *time_us).filter(|time_us| *time_us >= from_us).collect()
+                let requests = run.clock().world().operations().iter();
+                let done = requests.filter_map(|request| match request.done {
+                    Some((time_us, Outcome::Done(_))) if time_us >= from_us => {
+                        Some((time_us, Bindings::node(request.node)))
+                    }
+                    _ => None,
+                });
+                done.collect()
             }
         }
     }
@@ -165,7 +173,9 @@ fn other_values(spec: &ParamSpec, value: i64) -> Vec<i64> {
 
 impl Subject {
     fn read(line: &[String]) -> Result<Subject, String> {
-        let [lesson, id, name, seconds, work] = line else { return Err(format!("{line:?}")) };
+        let [lesson, id, name, seconds, work, ..] = line else { return Err(format!("{line:?}")) };
+        let mut settings = name.split("; ");
+        let name = settings.next().unwrap_or_default();
         let lacks = |what: &str| format!("{lesson} {id} {name}: there is no such {what}");
         let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("lessons");
         let stop = path::owners().find(|stop| lesson.parse() == Ok(stop.number));
@@ -174,7 +184,7 @@ impl Subject {
         let found = (0..).zip(topic.algorithms).find(|(_, entry)| entry.id == id);
         let (index, entry) = found.ok_or_else(|| lacks("algorithm"))?;
 
-        let run = if name == "sandbox" {
+        let mut run = if name == "sandbox" {
             Scenario::new(topic, index, 1).unwrap()
         } else {
             let (scripts, _) = read_scripts(&root, stop.slug).unwrap();
@@ -182,6 +192,12 @@ impl Subject {
             script.play(script.seed()).unwrap()
         };
         assert_eq!(run.entry().unwrap().id, id, "{name}");
+        for (param, value) in settings.filter_map(|setting| setting.split_once(" = ")) {
+            let mut specs = (0..).zip(entry.algorithm.params());
+            let (index, _) =
+                specs.find(|(_, spec)| spec.name == param).ok_or_else(|| lacks(param))?;
+            run.params.set(index, value.parse().unwrap());
+        }
         let steps = run.journal.iter().map(|done| (done.at.time_us, done.what.clone()));
         Ok(Subject {
             name: format!("{lesson} {id} {name}"),
@@ -292,20 +308,21 @@ impl Subject {
     fn play(&self, setup: &Setup, steps: Vec<Timed>, lasts_us: u64) -> Watched {
         let mut run = timeline(setup, &steps);
         let mut said = Vec::new();
-        let mut work_us = Vec::new();
+        let mut done = Vec::new();
         let mut from_us = 0;
         for look in 1..=LOOKS {
             let left = (EVENTS_MAX * lasts_us / self.lasts_us).saturating_sub(run.step_count());
             if !matches!(run.play_to(lasts_us * look / LOOKS, left as u32), Ok(true)) {
                 break;
             }
-            work_us.extend(self.work.iter().flat_map(|work| work.times_us(&run, from_us)));
+            done.extend(self.work.iter().flat_map(|work| work.done(&run, from_us)));
             from_us = run.now_us() + 1;
 
             let promise = self.promise.as_ref();
             said.push((verdict(promise, &run), failure(promise, &run)));
         }
-        Watched { work_us, run, said }
+        let (work_us, served) = done.into_iter().unzip();
+        Watched { work_us, served, run, said }
     }
 
     /// From when on a variant has to show work, if the usual run has any by which to measure it.
@@ -405,7 +422,7 @@ impl Watched {
 
 #[test]
 fn every_algorithm_is_swept() {
-    let lines = lines();
+    let lines = lines("sweep.txt");
     for topic in TOPICS {
         for entry in topic.algorithms {
             let is_own =
@@ -417,14 +434,20 @@ fn every_algorithm_is_swept() {
 
 /// Fails if `sweep`, which returns its log and its complaints, has any about a line of `sweep.txt`.
 fn sweep_all(sweep: fn(&Subject) -> (Vec<String>, Vec<String>)) {
+    sweep_lines(lines("sweep.txt"), |subject, _| sweep(subject));
+}
+
+fn sweep_lines(
+    mut lines: Vec<Vec<String>>,
+    sweep: impl Fn(&Subject, &[String]) -> (Vec<String>, Vec<String>) + Sync,
+) {
     let only = std::env::var("FAULTLINE_LESSONS").unwrap_or_default();
-    let mut lines = lines();
     lines.retain(|line| {
         only.is_empty() || only.split_whitespace().any(|lesson| lesson.starts_with(&line[0]))
     });
 
     let swept = parallel::all(&lines, |line| match Subject::read(line) {
-        Ok(subject) => sweep(&subject),
+        Ok(subject) => sweep(&subject, line),
         Err(why) => (Vec::new(), vec![why]),
     });
     let (log, complaints): (Vec<_>, Vec<_>) = swept.into_iter().unzip();

@@ -6,7 +6,7 @@ use crate::common::absence::absent;
 use crate::common::sources::PLAYGROUND_LIMIT;
 use engine::sim::{
     Assumption, Bindings, Broken, Choice, Cluster, Fact, Invariant, Liveness, NodeId, Observation,
-    Params, Transition, World,
+    Params, Status, Transition, World,
 };
 
 const NO_STORM: &str = "no-storm";
@@ -103,8 +103,17 @@ pub const LIVENESS: &[Liveness] = &[Liveness::new(
 )
 .stuck_when(why_stuck)
 .behind_when(|world| {
+    let mut servers = (0..world.nodes()).map(NodeId).filter(|node| *node != METADATA);
+    if servers.all(|node| world.status(node) == Status::Paused) {
+        return Some("no storage server is running");
+    }
+
     let is_missing = absent(world, METADATA, (0..world.nodes()).map(NodeId)).is_some();
-    let why = if is_missing { "a server can't reach the metadata service" } else { "servers out" };
+    let why = if is_missing {
+        "a server has lost touch with the metadata service"
+    } else {
+        "servers out"
+    };
     (servers_out(&world.cluster()) > 0).then_some(why)
 })];
 

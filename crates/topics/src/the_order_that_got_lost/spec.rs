@@ -286,7 +286,10 @@ pub const LIVENESS: &[Liveness] = &[
             |node| nodes.disk(node).is_some_and(|disk| !disk.replica.outbox.is_empty());
         let is_held_up =
             |node: &NodeId| has_events(*node) && absent(world, *node, [WAREHOUSE]).is_some();
-        REPLICAS.iter().any(is_held_up).then_some("an event can't reach the queue")
+        REPLICAS
+            .iter()
+            .any(is_held_up)
+            .then_some("a replica with events has lost touch with the queue")
     }),
     Liveness::new(
         "customers-served",
@@ -302,15 +305,19 @@ pub const LIVENESS: &[Liveness] = &[
     )
     .moves_with(&["satisfied"])
     .behind_when(|world| {
-        absent(world, CUSTOMERS, [GATEWAY]).map(|_| "customers can't reach the gateway")
+        absent(world, CUSTOMERS, [GATEWAY]).map(|_| "customers have lost touch with the gateway")
     })
     .starved_when(|world| {
         let nodes: Nodes<'_> = world.cluster();
         let lacks_a_replica = SERVICES.iter().any(|node| absent(world, *node, REPLICAS).is_some());
         let mut latest =
             visits(&nodes).filter(|(_, visit)| !visit.is_waiting()).take(VISITS_WATCHED);
-        (lacks_a_replica && latest.any(|(_, visit)| visit.has_failed()))
-            .then_some("a replica is out of reach, and some visits fail")
+        if lacks_a_replica && latest.any(|(_, visit)| visit.has_failed()) {
+            return Some("a replica is out of touch, and some visits fail");
+        }
+        let over = visits(&nodes).filter(|(_, visit)| !visit.is_waiting());
+        let failed = over.take(VISITS_WATCHED).take_while(|(_, visit)| visit.has_failed());
+        (failed.count() == VISITS_WATCHED).then_some("one visit after another fails")
     })
     .stuck_when(|world| {
         let nodes: Nodes<'_> = world.cluster();

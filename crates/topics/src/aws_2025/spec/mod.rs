@@ -42,7 +42,7 @@ pub const LIVENESS: &[Liveness] = &[Liveness::new(
     let is_cut_off = |client| absent(world, client, [ROUTE_53]).is_some();
     running(world, CLIENT.0..world.nodes())
         .any(is_cut_off)
-        .then_some("a client can't reach the DNS service")
+        .then_some("a client has lost touch with the DNS service")
 })
 .stuck_when(|world| {
     (2 * latency_us(world, 0) >= REST_US)

@@ -110,10 +110,10 @@ fn of_copies(cluster: &Nodes<'_>, observed: &Observed) -> Headline {
     if let Some(stale) = behind.iter().find(is_left_behind) {
         let old = held(*stale).last().map_or(0, |register| register.value);
         if old != newest.value {
-            return Headline::harm(format!(
-                "The copies disagree: x = {} and x = {old}",
-                newest.value
-            ));
+            // In the order of the nodes that show them.
+            let is_old_first = Some(stale) < holders.first();
+            let [one, other] = if is_old_first { [old, newest.value] } else { [newest.value, old] };
+            return Headline::harm(format!("The copies disagree: x = {one} and x = {other}"));
         }
     }
     if let Some(lost) = observed.losses.last {

@@ -42,6 +42,7 @@ pub const ASSUMPTIONS: &[Assumption] = &[
         REGISTER,
         |params, _| Asks::of(params) == Asks::Quorum,
     )
+    .formerly("replicas answered without asking")
     .only(&["linearizable"]),
     Assumption::given(
         ["overlapping-quorums", "R + W > N.", "R + W is not more than N"],

@@ -11,9 +11,9 @@ use crate::common::scene::hue;
 use engine::sim::free_play::FreePlay;
 use engine::sim::scene::{Scene, Staging};
 use engine::sim::{
-    Actor, Assumption, Cast, Cell, Cluster, Exhibit, Fact, Figure, Invariant, Ledger, LedgerRow,
-    Liveness, NodeId, NodeView, Observe, Params, PlainName, Role, Tone, Trace, Transition, Tuning,
-    list,
+    Actor, Assumption, Cast, Cell, Cluster, Exchange, Exhibit, Fact, Figure, Invariant, Ledger,
+    LedgerRow, Liveness, NodeId, NodeView, Observe, Params, PlainName, Role, Tone, Trace,
+    Transition, Tuning, list,
 };
 
 /// How many nodes the table lists.
@@ -28,6 +28,9 @@ impl Observe for Chord {
     const FREE_PLAY: Option<FreePlay<Self>> =
         Some(FreePlay::marked(free_play::consequence, free_play::next_work));
 
+    fn exchange(message: &Self::Message) -> Option<Exchange> {
+        spec::exchange(message)
+    }
     fn observe(linked: &mut Linked, seen: &Transition<'_, Self>) {
         linked.observe(seen);
     }

@@ -4,11 +4,11 @@ pub mod facts;
 
 use super::circle::{Peer, successor_among};
 use super::params::{SPARE_MAX, STABILIZE};
-use super::{Chord, Message};
+use super::{Chord, Lookup, Message, Purpose};
 use crate::common::sources::{FIXED_SETTING, PLAYGROUND_LIMIT};
 use engine::sim::sorted::SortedSet;
 use engine::sim::{
-    Assumption, Broken, Cluster, Invariant, Liveness, NodeId, Params, Transition, World,
+    Assumption, Broken, Cluster, Exchange, Invariant, Liveness, NodeId, Params, Transition, World,
 };
 use std::iter::successors;
 
@@ -63,6 +63,17 @@ pub const LIVENESS: &[Liveness] = &[
     // Without fingers, a lookup may visit every node.
     Liveness::answers(|_, nodes| (10 + u64::from(nodes)) * MESSAGE_US).as_long_as(has_all_members),
 ];
+
+/// Only the lookups of other clients count. The reader's are requests.
+pub fn exchange(message: &Message) -> Option<Exchange> {
+    match message {
+        Message::FindSuccessor(Lookup { purpose: Purpose::Traffic, route, .. }) => {
+            (route.len() == 1).then_some(Exchange::Asks)
+        }
+        Message::Found(Lookup { purpose: Purpose::Traffic, .. }, _) => Some(Exchange::Serves),
+        _ => None,
+    }
+}
 
 fn is_spare(world: &World, node: NodeId) -> bool {
     world.cluster::<Chord>().disk(node).is_none_or(|routing| routing.successor().is_none())

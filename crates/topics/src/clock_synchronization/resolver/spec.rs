@@ -106,7 +106,7 @@ pub const LIVENESS: &[Liveness] = &[Liveness::new(
     },
 )
 .behind_when(|world| {
-    absent(world, VISITOR, [SERVER]).map(|_| "the visitor can't reach the DNS server")
+    absent(world, VISITOR, [SERVER]).map(|_| "the visitor has lost touch with the DNS server")
 })
 .stuck_when(|world| {
     // A query takes four messages, and so four rounds at this latency.

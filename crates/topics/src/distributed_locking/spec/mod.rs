@@ -4,7 +4,7 @@ pub mod facts;
 
 use super::job::{Phase, REPEAT, TTL, VALIDITY_CHECK, WORK_MAX};
 use super::protocol::{Disk, Ghost, Lock, Locked, Message, storage_at};
-use super::storage::{Request, Storage};
+use super::storage::{Request, Storage, StoreMessage};
 use super::token_params::RENEW;
 use crate::common::absence::present;
 use crate::common::quorum::majority;
@@ -12,8 +12,8 @@ use crate::common::reach::{can_ask, running};
 use crate::common::timing::TRIES_IN_VAIN;
 use engine::sim::promise::{Setting, Tries};
 use engine::sim::{
-    Assumption, Choice, Cluster, Invariant, Liveness, NodeId, Outcome, Params, Status, Transition,
-    World,
+    Assumption, Choice, Cluster, Exchange, Invariant, Liveness, NodeId, Outcome, Params, Status,
+    Transition, World,
 };
 use std::ops::Range;
 
@@ -65,9 +65,17 @@ pub const fn work_begins<L: Lock>(within_us: Setting<u64>) -> Liveness {
         .behind_when(why_behind::<L>)
         .starved_when(|world| {
             is_a_client_shut_out::<L>(world)
-                .then_some("a client can't reach both the lock and the storage")
+                .then_some("a client has lost touch with the lock or the storage")
         })
         .in_vain_when(BEGUN, WRITTEN, why_abandoned::<L>)
+}
+
+/// A client is served once its write is taken, however long it has rightly waited for the lock.
+pub fn exchange<M>(message: &Message<M>) -> Option<Exchange> {
+    Some(match message {
+        Message::Store(StoreMessage::Written { .. }) => Exchange::Serves,
+        _ => Exchange::Competes,
+    })
 }
 
 /// Whether the work can last longer than a lock that nobody renews.
@@ -159,10 +167,10 @@ pub fn why_unable<L: Lock>(world: &World) -> Option<&'static str> {
 
     what_is_down::<L>(world).or_else(|| {
         if is_out_of_reach(0..keepers, majority(keepers)) {
-            return Some("the lock is out of the clients' reach");
+            return Some("the clients have lost touch with the lock");
         }
         is_out_of_reach(storage..storage + 1, 1)
-            .then_some("the storage is out of the clients' reach")
+            .then_some("the clients have lost touch with the storage")
     })
 }
 

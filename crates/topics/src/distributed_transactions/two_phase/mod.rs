@@ -81,7 +81,7 @@ impl Commit for TwoPhase {
         let is_blocked = |(node, tx)| free_play::is_blocked(cluster, node, tx);
         let why = match cluster.status(COORDINATOR) {
             Status::Down => "the coordinator is down",
-            _ => "a bank can't reach the coordinator",
+            _ => "a bank has lost touch with the coordinator",
         };
         undecided(cluster).into_iter().any(is_blocked).then_some(why)
     }

@@ -5,7 +5,9 @@ use super::{Encodings, Message, Order, SHOP, WAITING_MAX, WAREHOUSE};
 use crate::common::reach::why_line_is_cut;
 use crate::common::sources::FIXED_SETTING;
 use crate::eight_fallacies::{SAME_TIMING, SYNCHRONY, Trouble};
-use engine::sim::{Assumption, Bindings, Broken, Fact, Invariant, Liveness, NodeId, Transition};
+use engine::sim::{
+    Assumption, Bindings, Broken, Exchange, Fact, Invariant, Liveness, NodeId, Transition,
+};
 
 const ROOM: &[&str] = &["room-for-all"];
 /// The size of the longest order in the compact encoding.
@@ -60,6 +62,14 @@ pub const LIVENESS: &[Liveness] = &[Liveness::new(
     |world| world.ghost::<Encodings>().is_none_or(|totals| !totals.is_waiting),
 )
 .behind_when(why_line_is_cut)];
+
+pub fn exchange(message: &Message) -> Option<Exchange> {
+    match message {
+        Message::Order(_) => Some(Exchange::Asks),
+        Message::Receipt(_) => Some(Exchange::Serves),
+        Message::TurnedAway => None,
+    }
+}
 
 /// What became of all orders.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]

@@ -55,7 +55,7 @@ pub const LIVENESS: &[Liveness] = &[Liveness::new(
 .starved_when(|world| {
     running(world, 1..world.nodes())
         .any(|shop| absent(world, shop, [BANK]).is_some())
-        .then_some("a shop is cut off from the bank")
+        .then_some("a shop has lost touch with the bank")
 })
 .in_vain_when(&["given-up-uncharged", "given-up-charged"], &["order-paid"], |world, tries| {
     // Without retries, a few orders in a row may be given up on a line that mostly works.

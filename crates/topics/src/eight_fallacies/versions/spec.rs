@@ -1,8 +1,10 @@
-//! What the mixed cluster promises: invariants and facts.
+//! What the mixed cluster promises: invariants, liveness, and facts.
 
+use super::params::EVERY;
 use super::{NUMBER, Sale, Versions};
+use crate::common::timing::TRIES_IN_VAIN;
 use crate::eight_fallacies::Trouble;
-use engine::sim::{Bindings, Broken, Fact, Invariant, NodeId, Transition};
+use engine::sim::{Bindings, Broken, Fact, Invariant, Liveness, NodeId, Transition};
 
 pub const INVARIANTS: &[Invariant<Versions>] = &[
     Invariant {
@@ -30,10 +32,20 @@ pub const INVARIANTS: &[Invariant<Versions>] = &[
     },
 ];
 
+pub const LIVENESS: &[Liveness] = &[Liveness::new(
+    "sales-arrive",
+    "Sales reach other nodes.",
+    // The rest is for a timer that was set before its setting changed.
+    |params, _| 2 * params.us(EVERY) + 15_000_000,
+    |world| world.ghost::<Versions>().is_none_or(|totals| totals.unread < TRIES_IN_VAIN),
+)];
+
 /// What became of all sales.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Totals {
     pub read: u32,
+    /// How many sales were sent since one last arrived, up to [`TRIES_IN_VAIN`].
+    unread: u32,
     /// Sales that were read otherwise than they were meant: reader, number, total as read.
     pub wrong: Trouble<(NodeId, u32, u32)>,
     /// Reader and number.
@@ -77,6 +89,10 @@ pub const FACTS: &[Fact<Versions>] = &[
 ];
 
 pub fn observe(totals: &mut Totals, seen: &Transition<'_, Versions>) {
+    let sent = seen.sent().count() as u32;
+    totals.unread =
+        if seen.delivered().is_some() { 0 } else { TRIES_IN_VAIN.min(totals.unread + sent) };
+
     match read_now(seen) {
         None => {}
         Some((reader, number, None)) => totals.refused.note((reader, number)),

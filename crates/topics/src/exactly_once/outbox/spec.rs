@@ -106,14 +106,16 @@ pub const LIVENESS: &[Liveness] = &[Liveness::new(
     "While a committed order isn't charged, the billing service gets through another event.",
     |_, _| 10_000_000,
     |world| {
-        let cluster = world.cluster::<Outbox>();
-        let orders = cluster.disk(SHOP).map(|disk| disk.shop.orders.len());
-        orders <= cluster.disk(BILLING).map(|disk| disk.billing.charges.len())
+        is_all_charged(world)
             || world.ghost::<Outbox>().is_some_and(|outside| outside.pace.has_moved)
     },
 )
 .moves_with(&["charged", "event-known"])
 .holding_up_work()
+.in_vain_when(&["event-known"], &["charged"], |world, tries| {
+    let is_held_up = tries.count > 0 && !is_all_charged(world) && is_next_a_repeat(world)?;
+    is_held_up.then_some("repeats of old events hold up new orders")
+})
 .starved_when(|world| {
     let (from, to) = broken_link(world)?;
     if world.is_cut(from, to) || world.is_cut(to, from) {
@@ -122,6 +124,20 @@ pub const LIVENESS: &[Liveness] = &[Liveness::new(
     // The other nodes are vital, so the picture names them by itself.
     (to == MAIL).then_some("the mail service isn't running")
 })];
+
+fn is_all_charged(world: &World) -> bool {
+    let cluster = world.cluster::<Outbox>();
+    let orders = cluster.disk(SHOP).map(|disk| disk.shop.orders.len());
+    orders <= cluster.disk(BILLING).map(|disk| disk.billing.charges.len())
+}
+
+/// Whether the order of the topic's next event has been charged already.
+fn is_next_a_repeat(world: &World) -> Option<bool> {
+    let cluster = world.cluster::<Outbox>();
+    let topic = &cluster.disk(TOPIC)?.topic;
+    let next = topic.events.get(topic.read as usize)?;
+    Some(cluster.disk(BILLING)?.billing.charges.contains_key(next))
+}
 
 /// The first link on an order's way whose receiver cannot answer.
 pub fn broken_link(world: &World) -> Option<(NodeId, NodeId)> {

@@ -91,7 +91,9 @@ pub const LIVENESS: &[Liveness] = &[Liveness::new(
 })
 .starved_when(|world| {
     let is_cut_off = |shop| world.is_cut(shop, SERVICE) || world.is_cut(SERVICE, shop);
-    running(world, 1..world.nodes()).any(is_cut_off).then_some("a shop is cut off from the service")
+    running(world, 1..world.nodes())
+        .any(is_cut_off)
+        .then_some("a shop has lost touch with the service")
 })
 .in_vain_when(&["gave-up-charged", "gave-up-uncharged"], &["paid"], |_, tries| {
     (tries.count >= TRIES_IN_VAIN)

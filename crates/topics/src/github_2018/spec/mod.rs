@@ -136,7 +136,7 @@ fn why_behind(world: &World) -> Option<&'static str> {
     }
     let primary = newest(&cluster).primary();
     if absent(world, APP, [primary]).is_some() {
-        return Some("the application can't reach the primary");
+        return Some("the application has lost touch with the primary");
     }
     if primary == WEST {
         return Some("the primary is across the country from the application");
@@ -145,7 +145,7 @@ fn why_behind(world: &World) -> Option<&'static str> {
         return Some("nobody watches the primary");
     }
     if absent(world, primary, [other(primary)]).is_some() {
-        return Some("the primary can't reach its replica");
+        return Some("the primary has lost touch with its replica");
     }
     let stranded = world.ghost::<Failover>()?.stranded(&cluster);
     let has_switched_early = stranded.iter().any(|write| write.epoch.primary() == WEST);

@@ -157,7 +157,7 @@ fn why_no_election(world: &World) -> Option<&'static str> {
     } else if world.status(SERVICE) == Status::Down {
         Some("the service is down")
     } else {
-        (!can_ask(world, clients, &(0..1), 1)).then_some("no client reaches the service")
+        (!can_ask(world, clients, &(0..1), 1)).then_some("no client is in touch with the service")
     }
 }
 

@@ -82,9 +82,18 @@ pub fn why_behind(world: &World) -> Option<&'static str> {
         })
     } else if lost > 0 && is_losing(world) {
         Some("requests can't reach their server")
+    } else if is_losing_answers(world) {
+        Some("a server's answers don't reach the load balancer")
     } else {
         is_backed_up.then_some("a long queue has built up")
     }
+}
+
+/// Whether requests keep going to a server whose answers are lost.
+fn is_losing_answers(world: &World) -> bool {
+    let mut servers = (FIRST_SERVER..world.nodes()).map(NodeId);
+    let is_mute = |server| world.is_cut(server, DISPATCHER) && !world.is_cut(DISPATCHER, server);
+    if is_blind(world.params()) { servers.any(is_mute) } else { servers.all(is_mute) }
 }
 
 /// Whether the dispatcher chooses servers without a look at its counts.

@@ -24,7 +24,8 @@ pub const LIVENESS: &[Liveness] = &[Liveness::new(
     },
 )
 .behind_when(|world| {
-    absent(world, CLIENT, (0..world.nodes()).map(NodeId)).map(|_| "lookups don't reach a filter")
+    absent(world, CLIENT, (0..world.nodes()).map(NodeId))
+        .map(|_| "the client has lost touch with a filter")
 })];
 
 pub fn store<'a>(cluster: &Cluster<'a, Bloom>, id: NodeId) -> Option<&'a Store> {

@@ -60,7 +60,7 @@ pub const LIVENESS: &[Liveness] = &[Liveness::new(
 .behind_when(|world| {
     let files = memory(&world.cluster())?.open.iter().filter_map(|lookup| lookup.path.last());
     absent(world, STORE, files.map(|(file, _)| *file))
-        .map(|_| "a lookup needs a file that is out of reach")
+        .map(|_| "a lookup needs a file that can't answer")
 })];
 
 pub const FACTS: &[Fact<Lsm>] = &[

@@ -40,7 +40,7 @@ pub const LIVENESS: &[Liveness] = &[Liveness::new(
 .over_when(|world| has_all_reports(world) && is_collector_in_touch(world))
 .behind_when(|world| {
     absent(world, COLLECTOR, (0..world.nodes()).map(NodeId))
-        .map(|_| "reports don't reach the collector")
+        .map(|_| "the collector has lost touch with a node")
 })];
 
 /// Whether the collector has each station's sketches of its whole stream.

@@ -62,7 +62,7 @@ pub const LIVENESS: &[Liveness] = &[Liveness::new(
     let mut waiting = caches(&cluster).filter(|(_, cache)| !cache.open.is_empty());
     waiting
         .find_map(|(node, _)| absent(world, node, [ORIGIN]))
-        .map(|_| "a cache can't reach the origin")
+        .map(|_| "a cache has lost touch with the origin")
 })
 .starved_when(|world| {
     let caches = 1..world.nodes();

@@ -34,7 +34,7 @@ fn why_cut_off(world: &World) -> Option<&'static str> {
     let servers = FIRST_SERVER.0..world.nodes();
     let stores = 0..FIRST_SERVER.0;
     let can_work = can_ask(world, servers, &stores, stores.end);
-    (!can_work).then_some("no server reaches both cache and database")
+    (!can_work).then_some("no server is in touch with both cache and database")
 }
 
 /// A read that hangs counts until its server answers a later one.
@@ -43,7 +43,7 @@ fn why_stalled(world: &World) -> Option<&'static str> {
     cluster.up().find_map(|(node, _, memory)| {
         let server = memory.as_server()?;
         if !server.changes.is_empty() && absent(world, node, [CACHE, DATABASE]).is_some() {
-            return Some("a price change can't reach both cache and database");
+            return Some("a price change gets no answer from the cache or the database");
         }
 
         let mut recent =

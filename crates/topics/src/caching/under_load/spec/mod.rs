@@ -46,5 +46,5 @@ pub const ASSUMPTIONS: &[Assumption] = &[
 
 /// The time allows for the longest timeout.
 pub const LIVENESS: &[Liveness] = &[Liveness::answers(|_, _| 6_000_000).starved_when(|world| {
-    absent(world, FIRST_SERVER, [DATABASE]).map(|_| "a miss can't reach the database")
+    absent(world, FIRST_SERVER, [DATABASE]).map(|_| "a miss gets no answer from the database")
 })];

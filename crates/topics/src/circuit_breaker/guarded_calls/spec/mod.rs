@@ -172,14 +172,27 @@ fn why_behind(world: &World) -> Option<&'static str> {
         return None;
     }
     if tripped(world).any(|node| world.is_cut(node, SERVICE) || world.is_cut(SERVICE, node)) {
-        return Some("a client can't reach the service");
+        return Some("a client has lost touch with the service");
     }
     if params::health(world.params()) != Health::Healthy {
         return Some("the service is unhealthy");
     }
 
     let are_open = callers(&cluster).all(|(_, caller)| caller.breaker.state == State::Open);
-    why_too_late(world).or(are_open.then_some("every breaker is still open"))
+    why_too_late(world)
+        .or(are_open.then_some("every breaker is still open"))
+        .or(has_hung_trial(&cluster)
+            .then_some("a half-open breaker waits for a trial call that hangs"))
+}
+
+/// Whether a breaker has given out all its permits, and no answer to them is on its way.
+fn has_hung_trial(cluster: &Cluster<'_, Calls>) -> bool {
+    let slot = cluster.world().slot(SERVICE);
+    let is_at_work = slot.is_some_and(|slot| slot.timers().next().is_some());
+    callers(cluster).any(|(node, Caller { breaker, .. })| {
+        let is_out = breaker.state == State::HalfOpen && breaker.taken >= breaker.permits;
+        is_out && !is_at_work && cluster.messages().all(|(id, _)| id.from != node && id.to != node)
+    })
 }
 
 pub const FACTS: &[Fact<Calls>] = &[

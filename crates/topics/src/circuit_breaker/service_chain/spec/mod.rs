@@ -66,7 +66,7 @@ fn why_broken(world: &World) -> Option<&'static str> {
             || world.is_cut(service, caller)
     });
     (has_requests && is_broken)
-        .then_some("a service in the chain is out of reach")
+        .then_some("a service in the chain can't answer its caller")
         .or(is_failing.then_some("a service in the chain answers only with errors"))
 }
 

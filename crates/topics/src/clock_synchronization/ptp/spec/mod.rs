@@ -62,7 +62,7 @@ pub const LIVENESS: &[Liveness] = &[Liveness::new(
 .starved_when(|world| {
     running(world, FIRST_SLAVE..world.nodes())
         .any(|node| !reaches_master(world, node))
-        .then_some("a clock can't reach the grandmaster")
+        .then_some("a clock has lost touch with the grandmaster")
 })
 .stuck_when(|world| {
     let is_late = !world.ghost::<Ptp>()?.late.is_empty();

@@ -118,7 +118,7 @@ pub const LIVENESS: &[Liveness] = &[Liveness::new(
     let servers = |node| params::upstream(world.params(), world.nodes(), node);
     clients()
         .any(|node| present(world, node, servers(node)) == 0)
-        .then_some("a client can reach no server")
+        .then_some("a client has lost touch with all servers")
         .or_else(|| {
             let late = &world.ghost::<Synchronization>()?.late;
             let are_late = |node| servers(node).all(|server| late.contains(&NodeId(server)));

@@ -167,7 +167,7 @@ fn why_silent(world: &World) -> Option<&'static str> {
     let params = world.params();
     let lacks_majority = || reached(world, REPLICAS).any(|count| count < majority(REPLICAS));
     if StoreKind::of(params) == StoreKind::Quorum && lacks_majority() {
-        return Some("a majority of the replicas is out of reach");
+        return Some("a majority of the replicas is out of touch");
     }
     // A request takes up to six messages, each of which may use a tenth of the time.
     (10 * params.us(PATIENCE) < 6 * answer_us(params, world.nodes())).then_some(TOO_IMPATIENT)

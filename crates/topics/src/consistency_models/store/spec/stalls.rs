@@ -19,7 +19,7 @@ pub fn why_stalled(cluster: &Nodes<'_>) -> Option<&'static str> {
             if absent(cluster.world(), node, [session.replica]).is_some())
     };
     if stuck().any(is_cut_off) {
-        return Some("a client can't reach its replica");
+        return Some("a client has lost touch with its replica");
     }
     stuck().next().map(|_| "a client's request hangs")
 }

@@ -220,7 +220,7 @@ fn why_held_up(world: &World) -> Option<&'static str> {
         && let Ok(Command::Client { key, .. }) = Command::parse(&request.call)
         && absent(world, request.node, view.now.preference(key)).is_some()
     {
-        return Some("a request can't reach its key's nodes");
+        return Some("a request gets no answer from its key's nodes");
     }
 
     let is_move_held = membership.missing(view).any(|node| {
@@ -228,7 +228,7 @@ fn why_held_up(world: &World) -> Option<&'static str> {
         absent(world, node, heirs.map(|(to, _)| *to).chain([node])).is_some()
     });
     if is_move_held {
-        return Some("the move needs a node that is out of reach");
+        return Some("the move needs a node that can't answer");
     }
 
     let is_unheard = |node| absent(world, node, [MEMBERSHIP]).is_some();

@@ -13,9 +13,9 @@ use crate::distributed_locking::spec::clients;
 use engine::sim::free_play::FreePlay;
 use engine::sim::scene::{Scene, Staging};
 use engine::sim::{
-    Actor, Assumption, Cast, Cluster, Exhibit, Fact, Figure, Invariant, ItemKind, Items, Layout,
-    Liveness, NodeId, NodeView, Observe, Params, PlainName, Role, Trace, Transition, Tuning,
-    yes_no,
+    Actor, Assumption, Cast, Cluster, Exchange, Exhibit, Fact, Figure, Invariant, ItemKind, Items,
+    Layout, Liveness, NodeId, NodeView, Observe, Params, PlainName, Role, Trace, Transition,
+    Tuning, yes_no,
 };
 use std::ops::Range;
 
@@ -51,6 +51,9 @@ impl Observe for Locked<Lease> {
     }
     fn observe(ghost: &mut Ghost<Lending>, seen: &Transition<'_, Self>) {
         spec::observe(ghost, seen);
+    }
+    fn exchange(message: &Self::Message) -> Option<Exchange> {
+        crate::distributed_locking::spec::exchange(message)
     }
     fn role(disk: &Disk<Service>, memory: &Memory<(), ()>) -> Role {
         match disk {

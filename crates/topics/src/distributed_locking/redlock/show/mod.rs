@@ -15,9 +15,9 @@ use crate::distributed_locking::spec::clients;
 use engine::sim::free_play::FreePlay;
 use engine::sim::scene::{Scene, Staging};
 use engine::sim::{
-    Actor, Assumption, Cast, Cluster, Exhibit, Fact, Figure, Invariant, Layout, Liveness, Names,
-    NodeId, NodeView, Observe, Params, PlainName, Role, Shape, Tone, Trace, Transition, Tuning,
-    yes_no,
+    Actor, Assumption, Cast, Cluster, Exchange, Exhibit, Fact, Figure, Invariant, Layout, Liveness,
+    Names, NodeId, NodeView, Observe, Params, PlainName, Role, Shape, Tone, Trace, Transition,
+    Tuning, yes_no,
 };
 use free_play::consequence;
 use std::ops::Range;
@@ -51,6 +51,9 @@ impl Observe for Locked<Redlock> {
     }
     fn observe(ghost: &mut Ghost<Deadlines>, seen: &Transition<'_, Self>) {
         spec::observe(ghost, seen);
+    }
+    fn exchange(message: &Self::Message) -> Option<Exchange> {
+        crate::distributed_locking::spec::exchange(message)
     }
     fn role(_: &Disk<Option<Key>>, memory: &Memory<Master, Asking>) -> Role {
         match memory {

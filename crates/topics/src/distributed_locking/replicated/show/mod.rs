@@ -13,9 +13,9 @@ use crate::distributed_locking::spec::{clients, observe};
 use engine::sim::free_play::FreePlay;
 use engine::sim::scene::{Scene, Staging};
 use engine::sim::{
-    Actor, Assumption, Cast, Cluster, Exhibit, Fact, Figure, Invariant, ItemKind, Items, Layout,
-    Liveness, NodeId, NodeView, Observe, Params, PlainName, Role, Tone, Trace, Transition, Tuning,
-    list,
+    Actor, Assumption, Cast, Cluster, Exchange, Exhibit, Fact, Figure, Invariant, ItemKind, Items,
+    Layout, Liveness, NodeId, NodeView, Observe, Params, PlainName, Role, Tone, Trace, Transition,
+    Tuning, list,
 };
 use free_play::consequence;
 use std::ops::Range;
@@ -50,6 +50,9 @@ impl Observe for Locked<Replicated> {
     }
     fn observe(ghost: &mut Ghost<()>, seen: &Transition<'_, Self>) {
         observe(ghost, seen);
+    }
+    fn exchange(message: &Self::Message) -> Option<Exchange> {
+        crate::distributed_locking::spec::exchange(message)
     }
     fn role(disk: &Disk<RaftStable>, memory: &Memory<Server, Asking>) -> Role {
         let (Disk::Keeper(disk), Memory::Keeper(memory)) = (disk, memory) else {

@@ -7,8 +7,8 @@ use super::{Encodings, Message, Order, SHOP, Timer, Volatile, params};
 use crate::eight_fallacies::{figure, figures, trouble};
 use engine::sim::free_play::{FreePlay, Work};
 use engine::sim::{
-    Actor, Assumption, Cast, Cluster, Exhibit, Fact, Figure, Invariant, Item, ItemKind, Items,
-    Liveness, NodeId, NodeView, Observe, Params, Role, Tone, Trace, Transition, Tuning,
+    Actor, Assumption, Cast, Cluster, Exchange, Exhibit, Fact, Figure, Invariant, Item, ItemKind,
+    Items, Liveness, NodeId, NodeView, Observe, Params, Role, Tone, Trace, Transition, Tuning,
 };
 use std::ops::Range;
 
@@ -60,6 +60,9 @@ impl Observe for Encodings {
     }
     fn is_vital(_: &Cluster<'_, Self>, node: NodeId) -> bool {
         node != SHOP
+    }
+    fn exchange(message: &Self::Message) -> Option<Exchange> {
+        spec::exchange(message)
     }
     fn role((): &(), node: &Volatile) -> Role {
         match node {

@@ -7,8 +7,8 @@ use super::{Stable, Versions, Volatile, params};
 use crate::eight_fallacies::{figure, figures, trouble};
 use engine::sim::free_play::{FreePlay, Work};
 use engine::sim::{
-    Cluster, Exhibit, Fact, Invariant, NodeId, NodeView, Observe, Role, Tone, Trace, Transition,
-    Tuning, list,
+    Cluster, Exhibit, Fact, Invariant, Liveness, NodeId, NodeView, Observe, Role, Tone, Trace,
+    Transition, Tuning, list,
 };
 
 impl Observe for Versions {
@@ -16,6 +16,7 @@ impl Observe for Versions {
     const FREE_PLAY: Option<FreePlay<Self>> =
         Some(FreePlay::new(free_play::consequence, |_, _| Work::Ongoing));
     const INVARIANTS: &'static [Invariant<Self>] = spec::INVARIANTS;
+    const LIVENESS: &'static [Liveness] = spec::LIVENESS;
     const FACTS: &'static [Fact<Self>] = spec::FACTS;
 
     fn observe(totals: &mut Totals, seen: &Transition<'_, Self>) {

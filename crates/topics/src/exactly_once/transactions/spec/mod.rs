@@ -62,7 +62,7 @@ fn why_no_commit(world: &World) -> Option<&'static str> {
         return Some("the broker is down");
     }
     if !has_worker(world) {
-        return Some("no worker reaches the broker");
+        return Some("no worker is in touch with the broker");
     }
 
     let (params, pace) = (world.params(), world.ghost::<Transactions>()?);

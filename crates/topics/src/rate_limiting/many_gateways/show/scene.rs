@@ -70,7 +70,7 @@ fn headline(cluster: &Cluster<'_, Shared>, tally: &Tally, is_at_fault: bool) -> 
             (format!("{arrived} arrived in {span}, and none passed"), is_at_fault)
         }
         (_, passed) => (
-            format!("{passed} passed in {span}, and the limit is {most}"),
+            format!("Last {span}: {passed} passed, and the limit is {most}"),
             tally.is_flooded(cluster.params()),
         ),
     };

@@ -86,9 +86,14 @@ pub const LIVENESS: &[Liveness] = &[Liveness::new(
     let params = world.params();
     let asks_store = !matches!(params::counting(params), Counting::Reports | Counting::Shares);
     let refuses_alone = asks_store && params.count(RATE_PER_S) > 0 && !params::fails_open(params);
-    let is_cut_off = |node| world.is_cut(node, STORE) || world.is_cut(STORE, node);
-    (refuses_alone && running(world, 1..world.nodes()).any(is_cut_off))
-        .then_some("a gateway can't reach the store, and fails closed")
+    let failed_closed = &world.ghost::<Shared>()?.failed_closed;
+    let is_shut = |node| {
+        world.is_cut(node, STORE)
+            || world.is_cut(STORE, node)
+            || failed_closed.get(&node).is_some_and(|count| *count as usize >= IN_VAIN)
+    };
+    (refuses_alone && running(world, 1..world.nodes()).any(is_shut))
+        .then_some("a gateway gets no answer from the store in time, and fails closed")
 })];
 
 /// A refusal over the limit is the limiter's job, but one for lack of the store is a failure.

@@ -7,6 +7,7 @@ use crate::rate_limiting::many_gateways::message::Message;
 use crate::rate_limiting::many_gateways::params::{self, Counting};
 use crate::rate_limiting::many_gateways::rules::gateway::Counts;
 use crate::rate_limiting::many_gateways::{STORE, Shared, Volatile};
+use engine::sim::sorted::SortedMap;
 use engine::sim::{Broken, Choice, Cluster, NodeId, Params, Transition};
 use std::collections::VecDeque;
 
@@ -41,6 +42,8 @@ pub struct Tally {
     pub was_set_back: bool,
     /// If the last request was refused: whether that was for lack of an answer from the store.
     pub refusal: Option<bool>,
+    /// For each gateway whose last request was refused for that lack: how many in a row were.
+    pub failed_closed: SortedMap<NodeId, u32>,
     /// Requests that arrived and that passed, in the window that ends at each moment.
     pub samples: Samples<(u32, u32), SAMPLES>,
 }
@@ -137,6 +140,11 @@ impl Tally {
         self.passed.extend((0..passed).map(|_| now_us));
         if passed + refused > 0 {
             self.refusal = (passed == 0).then_some(counts.alone > was.alone);
+            if self.refusal == Some(true) {
+                *self.failed_closed.get_or_insert_with(node, || 0) += 1;
+            } else {
+                self.failed_closed.remove(&node);
+            }
         }
         self.most = self.most.max(length(&self.passed));
         if length(&self.passed) < limit.requests {

@@ -96,7 +96,7 @@ pub const LIVENESS: &[Liveness] = &[Liveness::new(
         .cluster::<OneGateway>()
         .up()
         .any(|(node, (), memory)| is_cut_off(node) && is_waiting(memory))
-        .then_some("a client is cut off from the gateway")
+        .then_some("a client has lost touch with the gateway")
 })];
 
 /// The longest gap between a client's requests that the promise of progress allows for.

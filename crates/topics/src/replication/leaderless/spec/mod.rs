@@ -114,7 +114,7 @@ fn needed(params: &Params, nodes: u16) -> u16 {
 fn why_silent(world: &World) -> Option<&'static str> {
     let (params, nodes) = (world.params(), world.nodes());
     if reached(world, Quorums::of(params, nodes).n).any(|homes| homes < needed(params, nodes)) {
-        return Some("a node can't reach enough replicas");
+        return Some("a node is in touch with too few replicas");
     }
     // A request takes two messages, each of which may use a tenth of the time.
     (params.us(PATIENCE) < ANSWER_US / 5).then_some("nodes give up before the replies can arrive")

@@ -33,7 +33,7 @@ pub const ASSUMPTIONS: &[Assumption] =
 pub const LIVENESS: &[Liveness] = &[Liveness::answers(|_, _| 1_000_000).behind_when(|world| {
     running(world, SERVERS..world.nodes())
         .any(|client| absent(world, client, [server_of(client, world.params())]).is_some())
-        .then_some("a client can't reach its server")
+        .then_some("a client has lost touch with its server")
 })];
 
 pub const FACTS: &[Fact<Store>] = &[
