@@ -9,6 +9,9 @@ pub fn text_width(text: &str, font_size: f32) -> f32 {
         'm' | 'w' | 'M' | 'W' | '%' => 0.72,
         'a'..='z' => 0.48,
         '!'..='~' => 0.53,
+        // Emoji, and the scripts of East Asia.
+        '\u{1f000}'..='\u{1faff}' => 1.25,
+        '\u{2e80}'.. => 1.0,
         _ => 0.75,
     };
     text.chars().map(ems).sum::<f32>() * font_size

@@ -374,6 +374,23 @@ pub fn wrap(text: &str, most: f64) -> Vec<String> {
     text.lines().flat_map(|line| typeset::wrap(line.split_ascii_whitespace(), fits)).collect()
 }
 
+/// The same for a name, whose words are broken if they must be.
+pub fn wrap_name(name: &str, most: f64) -> Vec<String> {
+    let mut lines: Vec<String> = Vec::new();
+    for whole in wrap(name, most) {
+        lines.push(String::new());
+        for letter in whole.chars() {
+            match lines.last_mut() {
+                Some(line) if letter.is_ascii() || width(&format!("{line}{letter}")) <= most => {
+                    line.push(letter)
+                }
+                _ => lines.push(letter.into()),
+            }
+        }
+    }
+    lines
+}
+
 fn wrappings(text: &str, widths: &[f64]) -> Vec<Vec<String>> {
     let mut all: Vec<Vec<String>> = widths.iter().map(|most| wrap(text, *most)).collect();
     all.dedup();

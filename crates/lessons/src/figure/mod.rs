@@ -13,8 +13,9 @@ pub(crate) mod canvas;
 pub mod sequence;
 pub(crate) mod spacetime;
 pub(crate) mod span;
+mod thinning;
 
-use canvas::{Canvas, WIDTH};
+use canvas::Canvas;
 
 const STYLES: &str = include_str!("../../../../assets/styles/pictures.css");
 /// The page's colors by day and its type, for a picture that stands alone.
@@ -28,6 +29,8 @@ const ALONE: &str = "svg{color-scheme:light;background:#faf7ed;--sheet:#faf7ed;-
     --sans:'Arial Narrow',Arial,sans-serif}svg.drawing text{font-size:11.5px}";
 /// The room around a reader's diagram.
 const MARGIN: f64 = 16.0;
+/// The size of its file: 16:9. On a slide of the usual width, its type has 12 points.
+const SLIDE: (f64, f64) = (1_024.0, 576.0);
 
 /// A picture without its author's caption.
 pub(crate) struct Drawing {
@@ -50,17 +53,12 @@ impl Label {
 /// The diagram of a reader's run.
 pub struct Figure {
     elements: String,
-    size: (f64, f64),
 }
 
 impl Figure {
-    fn of(canvas: &Canvas) -> Self {
-        Figure { elements: canvas.elements(), size: (canvas.width, canvas.height) }
-    }
-
     /// As a file of its own. `fonts` is CSS that embeds the page's sans serif, and may be empty.
     pub fn file(&self, fonts: &str) -> String {
-        let [width, height] = [self.size.0, self.size.1].map(|length| length + 2.0 * MARGIN);
+        let (width, height) = SLIDE;
         let own_type = "svg.drawing text{font:13px 'Faultline Sans',var(--sans)}\
                         svg.drawing text:is(.name,.state){font-weight:600}";
         let styles =

@@ -1,21 +1,27 @@
-//! A reader's run up to its present, as a space-time diagram. No author chooses its span and its lanes,
-//! so a long run is thinned out, and a line under the diagram says how.
+//! A reader's run up to its present, as a space-time diagram that fits a slide. No author chooses its
+//! span and its lanes, so a long run is thinned out, and a line under the diagram says how.
 
-use super::canvas::{self, LINE};
-use super::spacetime;
-use super::span::{End, Message, Moment, Span, Wanted, Words, time};
-use super::{Figure, WIDTH};
+use super::canvas::{self, Canvas, LINE};
+use super::span::{Moment, Span, Wanted, Words, time};
+use super::thinning::{self, times_us};
+use super::{Figure, MARGIN, SLIDE, spacetime};
 use crate::goal::deeds;
 use engine::sim::{Choice, Intervention, NodeId, Timeline};
+use scenario::words::count;
+use std::fmt::Write as _;
 
-/// The most messages and notes in one diagram, apart from those of its first and last instant.
-const ITEMS_MAX: usize = 60;
-const LANES_MAX: usize = 9;
+/// No slide has room for more messages and notes.
+const ITEMS_MAX: usize = 96;
+const LANES_MAX: usize = 8;
 /// How many steps the diagram looks at, and how many of them may follow the latest fault.
 const STEPS_MAX: u64 = 4_000;
 const STEPS_AFTER_FAULT_MAX: u64 = 3_000;
-/// The least distance between lanes, at which most labels fit between two.
-const PITCH: f64 = 130.0;
+/// The least distance between lanes, at which most labels fit between two, and the greatest.
+const PITCH: (f64, f64) = (115.0, 240.0);
+/// The room of the diagram, above two lines of remarks.
+const ROOM: (f64, f64) = (SLIDE.0 - 2.0 * MARGIN, SLIDE.1 - 2.0 * MARGIN - 2.0 * LINE - 4.0);
+/// The space between two columns.
+const GUTTER: f64 = 24.0;
 const EMPTY: &str = "No message has been sent yet. Press Play, and then save the diagram.";
 
 /// The diagram of a run. The error is a sentence.
@@ -27,7 +33,7 @@ pub fn draw(run: &Timeline) -> Result<Figure, String> {
     let from_us = end.checked_sub(STEPS_MAX).and_then(time_after).unwrap_or(0);
     let to_us = time_after(end).unwrap_or(run.now_us());
     let kinds = run.setup().algorithm.kinds().iter().map(|kind| kind.name).collect();
-    let mut wanted = Wanted {
+    let wanted = Wanted {
         span_us: (from_us, to_us),
         lanes: lanes(run),
         kinds,
@@ -37,29 +43,93 @@ pub fn draw(run: &Timeline) -> Result<Figure, String> {
         marks: [true; 2],
         requests: true,
     };
-
-    let mut span = span_of(run, &wanted)?;
-    let has_repeats = times_us(&span).len() > ITEMS_MAX;
-    let mut repeats = if has_repeats { drop_repeats(&mut span) } else { 0 };
-    let fault_us = fault.map(|(_, entry)| entry.at.time_us);
-    if let Some(span_us) = around_fault(fault_us, &times_us(&span), to_us) {
-        wanted.span_us = span_us;
-        span = span_of(run, &wanted)?;
-        repeats = drop_repeats(&mut span);
-    }
-    if span.moments.is_empty() {
+    let whole = span_of(run, &wanted)?;
+    if whole.moments.is_empty() {
         return Err(EMPTY.to_owned());
     }
 
-    let width = WIDTH.max(PITCH * (span.lanes.len() as f64 + 0.5));
-    let (mut canvas, unplaced) = spacetime::draw_whole(&span, width);
-    let hidden = usize::from(run.setup().nodes) - span.lanes.len();
-    let mut y = canvas.height + 8.0;
-    for line in canvas::wrap(&remark(run, &span, [repeats, hidden, unplaced]), width) {
-        y += LINE;
-        canvas.text("time", (width / 2.0, y), &line);
+    let fault_us = fault.map(|(_, entry)| entry.at.time_us);
+    let mut span = whole.clone();
+    if columns(&span).is_none() {
+        thinning::drop_repeats(&mut span);
     }
-    Ok(Figure::of(&canvas))
+    if let Some(fault_us) = fault_us.filter(|_| columns(&span).is_none()) {
+        thinning::drop_routine(&mut span, fault_us);
+    }
+    let (span, columns) = fitted(span, fault_us);
+
+    let (mut elements, unplaced) = side_by_side(&columns);
+    let thinned = whole.part(span.span_us).messages.len() - span.messages.len();
+    let hidden = usize::from(run.setup().nodes) - span.lanes.len();
+    let mut footer = Canvas::new(ROOM.0);
+    let lines = canvas::wrap(&remark(run, &span, [thinned, hidden, unplaced]), ROOM.0);
+    for (number, line) in (1..).zip(lines) {
+        footer.text("time", (ROOM.0 / 2.0, ROOM.1 + f64::from(number) * LINE), &line);
+    }
+    elements += &footer.elements();
+    Ok(Figure { elements })
+}
+
+/// The width of each of so many columns.
+fn column_width(span: &Span, columns: usize) -> f64 {
+    let room = (ROOM.0 + GUTTER) / columns as f64 - GUTTER;
+    room.min(PITCH.1 * (span.lanes.len() as f64 + 0.2))
+}
+
+/// A span as one column, or as two of which the second goes on from the first. `None` if it is too long.
+fn columns(span: &Span) -> Option<Vec<Span>> {
+    let times_us = times_us(span);
+    let fits =
+        |part: &Span, columns| spacetime::least_height(part, column_width(span, columns)) <= ROOM.1;
+    if times_us.len() > ITEMS_MAX {
+        return None;
+    }
+    if fits(span, 1) {
+        return Some(vec![span.clone()]);
+    }
+    if column_width(span, 2) < PITCH.0 * span.lanes.len() as f64 {
+        return None;
+    }
+
+    let (from_us, to_us) = span.span_us;
+    let middle_us = times_us[times_us.len() / 2].checked_sub(1).filter(|us| *us >= from_us)?;
+    let halves = [(from_us, middle_us), (middle_us + 1, to_us)].map(|ends| span.part(ends));
+    halves.iter().all(|half| fits(half, 2)).then(|| halves.into())
+}
+
+/// The longest part around the fault that fits, and its columns.
+fn fitted(span: Span, fault_us: Option<u64>) -> (Span, Vec<Span>) {
+    let times_us = times_us(&span);
+    let mut items = times_us.len().min(ITEMS_MAX);
+    loop {
+        let part = span.part(thinning::around(fault_us, &times_us, items, span.span_us));
+        match columns(&part) {
+            Some(columns) => return (part, columns),
+            // A single instant can't be divided.
+            None if items <= 1 => return (part.clone(), vec![part]),
+            None => items -= items.div_ceil(12),
+        }
+    }
+}
+
+/// The columns in the middle of the slide, and the number of texts that found no place in them.
+fn side_by_side(columns: &[Span]) -> (String, usize) {
+    let mut elements = String::new();
+    let mut unplaced = 0;
+    for (index, column) in columns.iter().enumerate() {
+        let width = column_width(column, columns.len());
+        let (canvas, crowded) = spacetime::draw_within(column, (width, ROOM.1));
+        let all = columns.len() as f64 * (width + GUTTER) - GUTTER;
+        let left = (ROOM.0 - all) / 2.0 + index as f64 * (width + GUTTER);
+        let scale = (ROOM.1 / canvas.height).min(1.0);
+        let _ = write!(
+            elements,
+            "<g transform=\"translate({left:.0} 0) scale({scale:.2})\">{}</g>",
+            canvas.elements()
+        );
+        unplaced += crowded;
+    }
+    (elements, unplaced)
 }
 
 /// All nodes, or in a large cluster those that something was last done to, and some that have
@@ -124,54 +194,11 @@ fn partition_in_words(groups: &[u8], run: &Timeline, lanes: &[NodeId]) -> String
     format!("partition: {}", Vec::from_iter(sides).join(" | "))
 }
 
-/// When each message was sent and each note written, in order.
-fn times_us(span: &Span) -> Vec<u64> {
-    let notes = span.moments.iter().filter(|moment| !moment.notes.is_empty());
-    let sent = span.messages.iter().map(|message| message.sent_us.max(span.span_us.0));
-    let mut times_us = Vec::from_iter(notes.map(|moment| moment.time_us).chain(sent));
-    times_us.sort_unstable();
-    times_us
-}
-
-/// Takes out each message that says the same as the one before it on its link, and fares the same.
-/// One that was overtaken stays. Returns how many were taken out.
-fn drop_repeats(span: &mut Span) -> usize {
-    let is_lost = |message: &Message| matches!(message.end, End::Lost(_));
-    let all = std::mem::take(&mut span.messages);
-    let count = all.len();
-    for message in all {
-        let link = (message.from, message.to);
-        let before = span.messages.iter().rfind(|other| (other.from, other.to) == link);
-        let is_repeat = before.is_some_and(|before| {
-            before.words == message.words
-                && before.sent_us <= message.sent_us
-                && (message.end == End::Open || is_lost(before) == is_lost(&message))
-        });
-        if !is_repeat {
-            span.messages.push(message);
-        }
-    }
-    span.drop_idle_moments();
-    count - span.messages.len()
-}
-
 fn is_fault(what: &Intervention) -> bool {
     match what {
         Intervention::Do(choice) => choice.is_fault(),
         other => matches!(other, Intervention::Hold(_) | Intervention::Delay { .. }),
     }
-}
-
-/// The part of too many items that is drawn: the last ones, unless the latest fault lies before them.
-fn around_fault(fault_us: Option<u64>, times_us: &[u64], end_us: u64) -> Option<(u64, u64)> {
-    let last_start = times_us.len().checked_sub(ITEMS_MAX).filter(|start| *start > 0)?;
-    let fault_us = fault_us.filter(|time_us| *time_us >= times_us[0]);
-    let before_fault = fault_us.map(|fault_us| {
-        times_us.partition_point(|time_us| *time_us < fault_us).saturating_sub(ITEMS_MAX / 4)
-    });
-
-    let start = before_fault.map_or(last_start, |start| start.min(last_start));
-    Some((times_us[start], times_us.get(start + ITEMS_MAX).copied().unwrap_or(end_us)))
 }
 
 /// Says what the diagram leaves out; empty if that is nothing.
@@ -183,10 +210,9 @@ fn remark(run: &Timeline, span: &Span, left_out: [usize; 3]) -> String {
         sentences.push(format!("From {from} to {to} of a run of {whole}."));
     }
 
-    let counts = left_out.into_iter().zip(["repeated message", "node", "label"]);
-    let counts = counts.filter(|(count, _)| *count > 0);
-    let counts =
-        Vec::from_iter(counts.map(|(count, noun)| scenario::words::count(count as u64, noun)));
+    let counts = left_out.into_iter().zip(["routine message", "node", "label"]);
+    let counts = counts.filter(|(number, _)| *number > 0);
+    let counts = Vec::from_iter(counts.map(|(number, noun)| count(number as u64, noun)));
     if !counts.is_empty() {
         sentences.push(format!("Left out: {}.", counts.join(", ")));
     }

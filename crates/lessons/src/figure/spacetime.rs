@@ -88,19 +88,17 @@ pub fn draw(mut span: Span, labels: &[Pinned<'_>], to_scale: bool) -> Result<Dia
     Ok(Diagram { drawing: Drawing { canvas, told: tell(&span, labels, &pins) }, heights })
 }
 
-/// A diagram of any height, with the number of texts that found no place in it.
-pub fn draw_whole(span: &Span, width: f64) -> (Canvas, usize) {
-    let attempt = |stretch: f64| {
-        let (canvas, crowded) = Sheet::new(span, &[], (width, stretch), false).draw(&[], &[]);
-        (canvas, crowded.len())
-    };
-    let mut drawn = attempt(STRETCHES[1]);
-    for stretch in [STRETCHES[3], STRETCHES[5]] {
-        if drawn.1 > 0 {
-            drawn = attempt(stretch);
-        }
-    }
-    drawn
+/// The height of a diagram whose events are as close together as they get.
+pub fn least_height(span: &Span, width: f64) -> f64 {
+    Sheet::new(span, &[], (width, STRETCHES[0]), false).bottom
+}
+
+/// A diagram that fills as much of this height as it can, and the number of texts that found no place in it.
+pub fn draw_within(span: &Span, (width, height): (f64, f64)) -> (Canvas, usize) {
+    let sheet = |stretch: f64| Sheet::new(span, &[], (width, stretch), false);
+    let tallest = STRETCHES.into_iter().rev().map(sheet).find(|sheet| sheet.bottom <= height);
+    let (canvas, crowded) = tallest.unwrap_or_else(|| sheet(STRETCHES[0])).draw(&[], &[]);
+    (canvas, crowded.len())
 }
 
 /// Gives each label a moment: its lane's last of that time, exactly or as it is written, or a new
@@ -142,7 +140,7 @@ impl<'a> Sheet<'a> {
     fn new(span: &'a Span, pins: &[usize], (width, stretch): (f64, f64), to_scale: bool) -> Self {
         let pitch = (width - TIMES) / span.lanes.len() as f64;
         let heads: Vec<_> =
-            span.lanes.iter().map(|(name, _)| canvas::wrap(name, pitch - 8.0)).collect();
+            span.lanes.iter().map(|(name, _)| canvas::wrap_name(name, pitch - 8.0)).collect();
         let top = heads.iter().map(Vec::len).max().unwrap_or(1) as f64 * LINE + 10.0;
         let first_us = span.moments.first().map_or(0, |moment| moment.time_us);
         let whole_us =
@@ -365,15 +363,6 @@ impl<'a> Sheet<'a> {
             End::Open => {}
         }
         (start, end)
-    }
-}
-
-impl End {
-    fn step(self) -> Option<u64> {
-        match self {
-            End::Delivered(step) | End::Lost(step) => Some(step),
-            End::Open => None,
-        }
     }
 }
 

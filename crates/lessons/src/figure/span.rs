@@ -40,7 +40,7 @@ pub struct Wanted {
 }
 
 /// Something that gets a height in the diagram.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub struct Moment {
     pub step: u64,
     pub time_us: u64,
@@ -65,7 +65,17 @@ pub enum End {
     Open,
 }
 
+impl End {
+    pub fn step(self) -> Option<u64> {
+        match self {
+            End::Delivered(step) | End::Lost(step) => Some(step),
+            End::Open => None,
+        }
+    }
+}
+
 /// A message between two lanes.
+#[derive(Clone)]
 pub struct Message {
     pub from: usize,
     pub to: usize,
@@ -78,7 +88,7 @@ pub struct Message {
 }
 
 /// A span of a run.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub struct Span {
     /// Its ends, both included, in virtual microseconds.
     pub span_us: (u64, u64),
@@ -163,6 +173,30 @@ impl Span {
         }
         span.drop_idle_moments();
         Ok(span)
+    }
+
+    /// What happens between two of its times, both included.
+    pub fn part(&self, (from_us, to_us): (u64, u64)) -> Span {
+        let mut part = Span { span_us: (from_us, to_us), ..self.clone() };
+        for past in part.moments.extract_if(.., |moment| moment.time_us < from_us) {
+            if let (Some(lane), Some(status)) = (past.lane, past.status) {
+                part.lanes[lane].1 = status;
+            }
+            if let Some(cuts) = past.cuts {
+                part.cuts = cuts;
+            }
+        }
+        part.moments.retain(|moment| moment.time_us <= to_us);
+
+        let has_step = |step: u64| part.moments.iter().any(|moment| moment.step == step);
+        part.messages.retain_mut(|message| {
+            let ends_here = message.end.step().is_some_and(has_step);
+            if !ends_here {
+                message.end = End::Open;
+            }
+            ends_here || has_step(message.cause)
+        });
+        part
     }
 
     /// Keeps only the moments that have a note, or at which a message begins or ends.

@@ -108,7 +108,10 @@ impl Footer {
         // A verdict keeps its badge.
         let padding = style.ground().map_or(0.0, |_| size * 0.6);
         let room = width - 2.0 * padding;
-        let lines = wrap(words.split_whitespace(), |line| line_width(line, size) <= room);
+        // A number keeps its unit.
+        let words = words.replace(" ms", "\u{a0}ms").replace(" s.", "\u{a0}s.");
+        let words = words.strip_suffix(" s").map_or(words.clone(), |rest| format!("{rest}\u{a0}s"));
+        let lines = wrap(words.split_ascii_whitespace(), |line| line_width(line, size) <= room);
         let widest = lines.iter().map(|line| line_width(line, size)).reduce(f64::max)?;
         if let Some(color) = style.ground() {
             let height = lines.len() as f64 * size * LEADING + padding / 2.0;
