@@ -10,9 +10,10 @@ const FIELD_WIDTH: usize = 10;
 pub const ROUNDING: f64 = 1.22;
 
 /// Slips in the number of zeros, which any step but an availability can have.
-const THOUSANDS: [(f64, &str); 2] = [(1e3, "a thousand"), (1e6, "a million")];
+const THOUSANDS: &[(f64, &str)] =
+    &[(1e3, "a thousand"), (1e6, "a million"), (1e9, "a billion"), (1e12, "a trillion")];
 /// These are named only if no slip fits, since a factor of 8 or 12 is as close.
-const TENS: [(f64, &str); 2] = [(1e1, "ten"), (1e2, "a hundred")];
+const TENS: &[(f64, &str)] = &[(1e1, "ten"), (1e2, "a hundred")];
 
 /// One step of an estimate.
 pub struct Estimate {
@@ -48,7 +49,7 @@ fn apart(one: f64, other: f64) -> f64 {
 }
 
 /// The answers that are off by these factors.
-fn miscounted(value: f64, factors: [(f64, &str); 2]) -> Vec<(f64, String)> {
+fn miscounted(value: f64, factors: &[(f64, &str)]) -> Vec<(f64, String)> {
     let mut slips = Vec::new();
     for (factor, words) in factors {
         for (wrong, side) in [(value * factor, "high"), (value / factor, "low")] {

@@ -243,10 +243,14 @@ fn decimal(text: &str) -> Vec<Reading> {
 fn with_point(text: &str, point: char) -> Option<Reading> {
     let (digits, exponent) = text.split_once('e').unwrap_or((text, "0"));
     let (whole, decimals) = digits.split_once(point).unwrap_or((digits, ""));
-    let groups: Vec<&str> = whole.split(['.', ',', ' ', '\'', '_']).collect();
+    let groups: Vec<&str> = whole.split(['.', ',', ' ', '\'', '\u{2019}', '_']).collect();
     let (first, thousands) = groups.split_first()?;
     let can_lead = first.contains(|sign| matches!(sign, '1'..='9'));
-    if thousands.iter().any(|group| group.len() != 3 || !can_lead) {
+    // India writes 4,80,000.
+    let are_lakhs = thousands.split_last().is_some_and(|(last, others)| {
+        last.len() == 3 && others.iter().all(|group| group.len() == 2) && !whole.contains('.')
+    });
+    if thousands.iter().any(|group| !can_lead || (group.len() != 3 && !are_lakhs)) {
         return None;
     }
 

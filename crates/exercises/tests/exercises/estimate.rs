@@ -297,6 +297,8 @@ fn service() -> Exercise {
 #[test]
 fn a_step_is_right_up_to_its_factor_and_no_further() {
     check(&service(), 0, ["8000|18000", "7900|18100|0", "-12000"]);
+    check(&service(), 0, ["12\u{2019}000", "1,20,000", "1,2,000"]);
+    assert!(feedback(&service(), 0, "1.2e16").starts_with("That is about a trillion times"));
     assert!(feedback(&service(), 0, "19k").starts_with("That is too high. Divide"));
     assert!(feedback(&service(), 0, "1200").starts_with("That is about ten times too low."));
 }
