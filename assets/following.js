@@ -80,13 +80,17 @@ import * as reading from "./following/reading.js";
   /** The passage that a paragraph belongs to; `undefined` for the opening. @param {Element} paragraph */
   const ownerOf = (paragraph) => all.findLast((passage) => precedes(passage, paragraph) && !passage.closest(OUT_OF_SIGHT));
 
-  /** The name of the marked passage's paragraph that the reader is at; empty if none is in the window. */
+  /** The name of the marked passage's paragraph that the reader is at; empty if none is in the window, or they are at its card or figure. */
   const paragraphInView = () => {
+    const line = innerHeight * reading.PARAGRAPH_LINE;
+    const passage = marked();
+    if (passage?.matches(".experiment, .picture") && passage.getBoundingClientRect().bottom > line) return "";
+
     const candidates = paragraphs.flatMap(({ element, name }) => {
       if (element.closest(OUT_OF_SIGHT)) return [];
       const { top, bottom } = element.getBoundingClientRect();
       const isCandidate = bottom > 0 && top < innerHeight && ownerOf(element) === marked();
-      return isCandidate ? { name, distance: Math.abs(top - innerHeight * reading.PARAGRAPH_LINE) } : [];
+      return isCandidate ? { name, distance: Math.abs(top - line) } : [];
     });
     return candidates.sort((one, other) => one.distance - other.distance)[0]?.name ?? "";
   };
@@ -214,8 +218,7 @@ import * as reading from "./following/reading.js";
     else use();
   });
   addEventListener("link-received", (event) => {
-    // A reader who has a place in the text keeps it.
-    if (scrollY > 0 || !hasText()) return;
+    if (!hasText()) return;
 
     const names = namesIn(event);
     const heading = names.find((name) => !name.includes("=") && !document.getElementById(name)?.matches(PASSAGES));

@@ -39,6 +39,7 @@
     if (!registration) return;
     // The first worker takes a while, and the reader may have left this page by then.
     if (!registration.active) registration.installing?.postMessage("keep page");
+    if (document.querySelector(".still")?.checkVisibility()) (registration.active ?? registration.installing)?.postMessage("keep stills");
     const look = () => { if (registration.waiting && registration.active && document.getElementById("missing").hidden) note.hidden = false; };
     registration.addEventListener("updatefound", () => {
       // Where it need not wait, it does so for a moment only.
@@ -55,7 +56,6 @@
     }
     // The menu closes, and takes the focus with it.
     offer.addEventListener("toggle", ({ newState }) => newState === "open" && offer.lastElementChild.focus());
-    if (document.querySelector(".still")?.checkVisibility()) active.postMessage("keep stills");
     active.postMessage("visit");
     // A page that has renewed itself is there before its worker.
     workers.addEventListener("controllerchange", () => workers.controller?.postMessage("keep page"));

@@ -73,25 +73,45 @@
     if (!on) scrollTo({ top: place, behavior: "instant" });
   };
   /**
-   * Makes a change that reflows the text, and keeps what is in the middle of the window there. Browsers don't, if margins change too.
-   * @param {() => void} change
+   * Notes what is in the middle of the window. Browsers don't keep that there if margins change, or the header stops being sticky.
+   * @returns {() => void} Brings it back there, after the text has reflowed.
    */
-  const keepingPlace = (change) => {
+  const notePlace = () => {
     const middle = innerHeight / 2;
     const blocks = [...document.querySelectorAll(":is(main, footer) :is(h1, h2, h3, p, li, dt, dd, tr, pre, figure, summary, textarea):not(:is(#playground, .contents) *)")];
     const shown = blocks.filter((block) => block.checkVisibility()).map((block) => ({ block, box: block.getBoundingClientRect() }));
     const distance = ({ box }) => Math.max(box.top - middle, middle - box.bottom, 0);
     // Of nested blocks, the innermost.
     const nearest = shown.reduce((best, next) => (distance(next) <= distance(best) ? next : best), shown[0]);
-    const isAtTop = scrollY === 0;
-    change();
-    if (isAtTop || !nearest) return;
+    if (scrollY === 0 || !nearest) return () => {};
 
     const { block, box } = nearest;
     const share = Math.min(Math.max((middle - box.top) / (box.height || 1), 0), 1);
-    const now = block.getBoundingClientRect();
-    scrollBy({ top: now.top + share * now.height - (box.top + share * box.height), behavior: "instant" });
+    const offset = box.top + share * box.height - middle;
+    return () => {
+      const now = block.getBoundingClientRect();
+      if (now.height > 0) scrollBy({ top: now.top + share * now.height - (innerHeight / 2 + offset), behavior: "instant" });
+    };
   };
+  // No event comes before a phone is turned, so the place is noted whenever scrolling rests.
+  if (matchMedia("(pointer: coarse)").matches) {
+    const REST_MS = 150;
+    let goBack = () => {};
+    let timer = 0;
+    const noteSoon = () => {
+      clearTimeout(timer);
+      timer = window.setTimeout(() => (goBack = notePlace()), REST_MS);
+    };
+    addEventListener("scroll", noteSoon, { passive: true });
+    let width = innerWidth;
+    addEventListener("resize", () => {
+      // The keyboard and the address bar change only the height.
+      if (innerWidth === width) return;
+      width = innerWidth;
+      goBack();
+      requestAnimationFrame(goBack);
+    });
+  }
   document.addEventListener("DOMContentLoaded", mark);
   addEventListener("keydown", (event) => {
     if (event.key === "Escape" && !event.defaultPrevented && "present" in root.dataset) present(false);
@@ -104,7 +124,9 @@
     if (kind === "panels") root.toggleAttribute("data-panels");
     const next = { theme: isDark() ? "light" : "dark", text: root.dataset.text === "large" ? "auto" : "large", controls: root.dataset.controls ? "auto" : "all" }[kind];
     if (!next) return;
-    keepingPlace(() => apply("faultline." + kind, next));
+    const goBack = notePlace();
+    apply("faultline." + kind, next);
+    goBack();
     remember("faultline." + kind, next);
     mark();
   });

@@ -23,7 +23,7 @@ fn the_headline_at_the_goal_names_the_harm() {
         ("15", "out-of-nowhere", "The snapshot counts 40 too much"),
         ("15", "counted-twice", "3 records too many from source 0"),
         ("17", "money-back", "The longest chain now lacks the payment"),
-        ("18", "vanish", "168 passed in 1 s, and the limit is 20"),
+        ("18", "vanish", "Last 1 s: 168 passed, and the limit is 20"),
         ("20", "rare", "Estimate: 436 times. True count: 1"),
         ("25", "lose-the-delete", "The cache says $20, but the price is $25"),
         ("25", "stampede", "Last second: 27 of 94 requests failed"),

@@ -65,6 +65,7 @@ mod plots;
 mod presenting;
 mod promises;
 mod puzzles;
+mod received;
 mod renaming;
 mod revisions;
 mod rounds;

@@ -218,6 +218,11 @@ impl Page {
         self.settle();
     }
 
+    /// Puts the reader at this place in the text.
+    pub fn read(&mut self, reading: presenter::controller::Reading) {
+        self.controller.env_mut().reading = Some(reading);
+    }
+
     pub fn act(&mut self, action: Action) {
         self.tell(Input::Act(action));
     }

@@ -42,7 +42,7 @@ fn a_long_run_keeps_its_fault_and_says_what_is_left_out() {
 
     let texts = texts(&page).unwrap();
     assert!(texts.contains(&"crashes".to_owned()), "{texts:?}");
-    assert!(texts.join(" ").contains(" repeated messages"), "{texts:?}");
+    assert!(texts.join(" ").contains(" routine messages"), "{texts:?}");
     assert!(texts.len() < 150, "{} texts", texts.len());
 }
 
@@ -60,6 +60,45 @@ fn a_run_in_which_nothing_has_happened_says_so() {
     let mut page = Page::of("08");
     page.act(Action::SeekStep(0));
     assert!(texts(&page).unwrap_err().contains("Press Play"));
+}
+
+#[test]
+fn after_a_crash_every_diagram_fits_a_slide_with_type_of_full_size() {
+    in_each_lesson(|slug| {
+        let mut page = Page::of(slug);
+        page.play(3_000.0);
+        crash(&mut page, 1);
+        let Ok(figure) = sequence::draw(&page.session().run.timeline.borrow()) else {
+            return Vec::new();
+        };
+        let file = figure.file("");
+        if let Ok(folder) = std::env::var("SEQ") {
+            std::fs::write(format!("{folder}/{}.svg", slug.replace('/', "-")), &file).unwrap();
+        }
+
+        let is_slide = file.contains(r#"width="1024" height="576""#);
+        let is_legible = file.matches("scale(").count() == file.matches("scale(1.00)").count();
+        Vec::from_iter((!is_slide || !is_legible).then(|| "it does not fit".to_owned()))
+    });
+}
+
+#[test]
+fn a_round_that_is_repeated_is_drawn_once_and_routine_gives_way_to_a_rebalance() {
+    let mut blocked = Page::of("06");
+    blocked.act(Action::PauseAt(30_000));
+    crash(&mut blocked, 0);
+    blocked.act(Action::PauseAt(20_000_000));
+    let asked = texts(&blocked).unwrap().iter().filter(|text| *text == "Outcome?").count();
+    assert!((1..=2).contains(&asked), "{asked}");
+
+    let mut group = Page::of("12-exactly-once/kafka-group");
+    group.act(Action::PauseAt(6_000_000));
+    crash(&mut group, 2);
+    group.act(Action::PauseAt(20_000_000));
+    let texts = texts(&group).unwrap();
+    for wanted in ["crashes", "Join again", "Take P0, P1, P2"] {
+        assert!(texts.iter().any(|text| text == wanted), "no {wanted} in {texts:?}");
+    }
 }
 
 #[test]

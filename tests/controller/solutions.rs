@@ -7,7 +7,7 @@ use crate::every_lesson::{PATIENCE_MS, in_each_experiment, pauses_at_goal};
 use crate::guidance::{follow, same_answer_as_the_solution, set_up};
 use crate::in_motion::{self, Seen};
 use crate::wrong_moves::{none_of, steps_name_their_nodes, wrong_move};
-use crate::{assignments, meters, why, wins};
+use crate::{assignments, meters, received, why, wins};
 use presenter::action::Action;
 use std::sync::Mutex;
 
@@ -37,6 +37,7 @@ fn every_solution_plays_to_its_goal_and_shows_what_it_has_achieved() {
             ("meters", meters::are_within_thresholds(page, &with_meters)),
             ("steps", steps_name_their_nodes(page, experiment, &with_nodes)),
             ("assignment", assignments::records_nothing(page, experiment)),
+            ("link", received::agrees_with_its_recipient(page)),
             ("sentence", wins::is_told(page).map(drop)),
         ])
     });

@@ -153,7 +153,9 @@ readerTest('a failure marks our design, beside its row on a phone, and leads to 
 
   await page.getByRole('row', { name: 'Two buyers' }).getByRole('link').click();
   await page.waitForURL(/sandbox\/raft-store/);
-  await page.locator('.stage').getByText('Bob wants the seat').first().waitFor();
+  await page.locator('.stage').getByText('Zone B').first().waitFor();
+  await page.locator('.caption').getByText('so Bob is refused').waitFor();
+  assert.doesNotMatch(await page.locator('#playground').innerText(), /sent to you/);
 });
 
 readerTest.slow('without scripts a choice gets its verdict, and the discussion is open', { javaScriptEnabled: false }, async (page) => {

@@ -38,7 +38,7 @@ lessonTest.release('a rule switched off in one of two runs: they part, only one 
 
   await setSpeed(page, 'real time');
   await playUntil(page, 'one breaks', async () => /invariants? broken/.test(await head(page, 'here').textContent()));
-  assert.match(await parting(page).textContent(), /^The runs diverge at 1\.700 s \(node 3 restarts from its disk\)\. This run: .+\. The other: no such effect\.$/);
+  assert.match(await parting(page).textContent(), /^The runs diverge at 1\.700 s, when node 3 restarts from its disk\. Only in this run, that node .+\.$/);
   assert.match(await head(page, 'there').textContent(), /The other.*Votes are on disk: on.*all invariants hold/);
   const [broken, both, whole] = [await now(page), await linkOf(page), await states(there(page))];
   assert.notDeepEqual(await states(here(page)), whole);

@@ -71,7 +71,7 @@ sameTest('the sandbox', { open: (page) => openLesson(page, '', 'sandbox/08-leade
   await node(page, 1).press('Enter');
   await look();
   await page.keyboard.press('Escape');
-  for (const [group, name] of [['Inspect', 'inspector'], ['This run', 'log'], ['Algorithm', 'invariants']]) {
+  for (const [group, name] of [['Inspect', 'inspector'], ['This run', 'log'], ['Pseudocode', 'invariants']]) {
     await page.locator('.tool-groups .tool', { hasText: new RegExp(`^${group}`, 'i') }).click();
     await page.locator(`#tab-${name}`).click();
     await page.locator('#playground .loading').waitFor({ state: 'detached' });

@@ -488,7 +488,7 @@ impl Tab {
 
     /// The entries of the list of tools.
     pub const GROUPS: [&str; 5] =
-        ["Charts and tables", "This run", "Inspect", "Algorithm", "Other runs"];
+        ["Charts and tables", "This run", "Inspect", "Pseudocode", "Other runs"];
 
     /// Its entry in the list of tools; `None` if it has a button of its own.
     pub fn group(self) -> Option<&'static str> {

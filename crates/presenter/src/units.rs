@@ -99,10 +99,47 @@ impl Unit {
         }
     }
 
+    /// The stored value of what was typed into a field with this unit: `300 000`, `45000ms`, or `5 min`.
+    pub fn read(self, format: NumberFormat, typed: &str) -> Option<i64> {
+        let typed = typed.trim();
+        let typed = typed
+            .strip_suffix(self.label)
+            .filter(|_| seconds_in(self.label).is_none())
+            .unwrap_or(typed);
+        let number = typed.trim_end_matches(char::is_alphabetic);
+        let unit = &typed[number.len()..];
+        let number = without_gaps(number.trim_end())?;
+        if unit.is_empty() || unit == self.label {
+            return format.value(&number);
+        }
+
+        let millionths = NumberFormat::Seconds.value(&number)? as f64;
+        let own = millionths * seconds_in(unit)? / seconds_in(self.label)?;
+        format.value(&NumberFormat::Seconds.text(own.round() as i64))
+    }
+
     /// What stands behind this value. A plural is left out behind 1: the setting's name says the rest.
     pub fn label_for(self, value: i64) -> &'static str {
         if self.kind == UnitKind::Count && value == 1 { "" } else { self.label }
     }
+}
+
+/// What a unit of time is worth.
+fn seconds_in(unit: &str) -> Option<f64> {
+    Some(match unit {
+        "ms" => 0.001,
+        "s" | "sec" | "second" | "seconds" => 1.0,
+        "min" | "minute" | "minutes" => 60.0,
+        "h" | "hour" | "hours" => 3_600.0,
+        _ => return None,
+    })
+}
+
+/// A number without the spaces, underscores, or apostrophes between its thousands. `None` if one stands elsewhere.
+fn without_gaps(number: &str) -> Option<String> {
+    let groups = Vec::from_iter(number.split([' ', '\u{a0}', '\u{202f}', '_', '\'', '\u{2019}']));
+    let has_three = |group: &&str| group.bytes().take_while(u8::is_ascii_digit).count() == 3;
+    groups.iter().skip(1).all(has_three).then(|| groups.concat())
 }
 
 fn known_kind(label: &str) -> Option<UnitKind> {
@@ -290,6 +327,24 @@ mod tests {
         ] {
             assert_eq!(format.value(typed), value, "{typed} as {format:?}");
         }
+    }
+
+    #[test]
+    fn a_time_may_be_typed_in_any_unit_and_with_gaps() {
+        let read = |typed| Unit::labeled("ms").read(NumberFormat::Number, typed);
+        for typed in ["5 min", "300 s", "300 000", "300_000", "300,000", "3e5", "300000ms"] {
+            assert_eq!(read(typed), Some(300_000), "{typed}");
+        }
+        for typed in ["30 0", "5 days", "0.0001 s", "min"] {
+            assert_eq!(read(typed), None, "{typed}");
+        }
+        assert_eq!(Unit::labeled("ms").read(NumberFormat::Milliseconds, "1,5 s"), Some(1_500_000));
+        assert_eq!(Unit::labeled("s").read(NumberFormat::Number, "2000 ms"), Some(2));
+        assert_eq!(
+            Unit::labeled("a second").read(NumberFormat::PerSecond, "2 a second"),
+            Some(120)
+        );
+        assert_eq!(Unit::labeled("nodes").read(NumberFormat::Number, "5 s"), None);
     }
 
     #[test]

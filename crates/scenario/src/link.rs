@@ -415,10 +415,15 @@ impl Sealed {
             version @ VERSION_EVENTS..=VERSION_SECTIONS => {
                 Ok(Sealed { version, is_packed: true, bytes, has_trailing })
             }
-            newer => Err(LinkError::Newer(newer)),
+            newer @ ..=VERSION_MAX => Err(LinkError::Newer(newer)),
+            _ => Err(LinkError::Damaged),
         }
     }
 }
+
+/// No format gets a higher number, so every link begins with a capital letter. One that was turned into
+/// lower case is thus known as damaged.
+const VERSION_MAX: u8 = 63;
 
 /// Why bytes could not be parsed.
 type Unread = DeserializerError<UnexpectedEnd, Infallible>;

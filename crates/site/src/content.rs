@@ -124,13 +124,14 @@ impl Content {
         let slug = &text.data.slug;
         let lessons = &self.lessons;
         let shelves = sandbox::shelves(self.in_sandbox(), &self.views);
+        let loans = self.capstone.as_ref().map_or(&[][..], |(_, shape)| &shape.loans);
         let mut pages = Vec::new();
 
         if let Some(views) = self.views.get(slug) {
             let puzzle = self.puzzles.get(slug);
             let teasers = puzzles::teasers(slug, puzzle, &self.briefs);
             pages.push(lesson::page(root, text, &self.shapes[slug], views, teasers, lessons)?);
-            pages.push(sandbox::page(text, views, shelves)?);
+            pages.push(sandbox::page(text, views, shelves, loans)?);
             pages.extend(pseudocode::rust_page(text, &self.shapes[slug]));
             pages.extend(puzzle.map(|puzzle| puzzles::page(text, puzzle, lessons)).transpose()?);
         } else if let Some(dive) = self.dives.iter().find(|dive| dive.lesson.data.slug == *slug) {
@@ -143,13 +144,13 @@ impl Content {
                 lessons,
             )?);
             if has_own_topic(text) {
-                pages.push(sandbox::page(text, &dive.views, shelves)?);
+                pages.push(sandbox::page(text, &dive.views, shelves, loans)?);
             }
             pages.extend(pseudocode::rust_page(text, &dive.shape));
         } else if let Some(read) = self.outages.iter().find(|read| read.lesson.data.slug == *slug) {
             pages.push(outages::page(root, read, lessons)?);
             if has_own_topic(text) {
-                pages.push(sandbox::page(text, &read.views, shelves)?);
+                pages.push(sandbox::page(text, &read.views, shelves, loans)?);
             }
         } else if let Some((_, shape)) = self.capstone.iter().find(|(it, _)| it.data.slug == *slug)
         {
@@ -158,7 +159,7 @@ impl Content {
             let views =
                 read_views(root, text, &Shape::default()).map_err(|wrong| wrong.to_string())?;
             pages.push(fallacies::page(root, text, lessons)?);
-            pages.push(sandbox::page(text, &views, shelves)?);
+            pages.push(sandbox::page(text, &views, shelves, loans)?);
         }
         Ok(pages)
     }

@@ -80,6 +80,7 @@ pub fn is_passive(input: &Input) -> bool {
         input,
         Input::Frame(_)
             | Input::Loaded
+            | Input::Stored
             | Input::Sight(_)
             | Input::Heard(..)
             | Input::Act(Action::Point(_))

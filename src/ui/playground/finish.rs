@@ -58,11 +58,7 @@ fn score(right: usize, tried: usize) -> String {
 }
 
 fn right_first_tries(core: &Outline, progress: &Progress) -> usize {
-    let is_right = |(id, right): &&(String, u8)| {
-        progress.answers.get(id) == Some(right)
-            && !progress.answers.contains_key(&format!("{id}:missed"))
-    };
-    core.questions.iter().filter(is_right).count()
+    core.questions.iter().filter(|(id, right)| progress.is_first_try(id, *right)).count()
 }
 
 fn what_is_left(experiments: usize, questions: usize) -> String {

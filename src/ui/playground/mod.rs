@@ -179,6 +179,24 @@ async fn once_story_is_loaded() -> Vec<Input> {
         .into()
 }
 
+/// Adds what other tabs have stored of the lesson since it was `saved`, and returns the progress.
+fn take_in_stored(controller: &mut Controller, saved: &Progress) -> Progress {
+    let stored = memory::load(&controller.lesson().slug);
+    let progress = controller.progress_mut();
+    // A bet may have come first there.
+    for (id, option) in stored.bets.iter() {
+        progress.bets.insert(id.clone(), *option);
+    }
+    // An answer that was given or loaded there is later than one that was left alone here.
+    for (id, answer) in stored.answers.iter() {
+        if progress.answers.get(id) == saved.answers.get(id) {
+            progress.answers.insert(id.clone(), *answer);
+        }
+    }
+    progress.absorb(stored);
+    progress.clone()
+}
+
 fn watch_sight(sight: &mut Option<(Element, SightWatch)>, ctx: &Context<Playground>) {
     if sight.as_ref().is_none_or(|(body, _)| !body.is_connected()) {
         *sight = page::all("#pg-body").pop().and_then(|body| {
@@ -208,6 +226,11 @@ impl Component for Playground {
         listeners.extend(following::listen(ctx.link().callback(|input: Input| input)));
         listeners.extend(presenting::listen_to_clicker(act.clone()));
         listeners.extend(presenting::listen(ctx.link().callback(Input::Presenting)));
+        let on_stored = ctx.link().callback(|()| Input::Stored);
+        listeners.extend(
+            page::window()
+                .map(|window| EventListener::new(&window, "storage", move |_| on_stored.emit(()))),
+        );
         // A host reads its page's addresses itself.
         if host.is_none() {
             listeners.extend(address::listen(ctx.link()));
@@ -271,6 +294,9 @@ impl Component for Playground {
     fn update(&mut self, ctx: &Context<Self>, input: Input) -> bool {
         let Ok(controller) = &mut self.controller else { return false };
         self.hidden_body = None;
+        if let Input::Stored = input {
+            self.saved = take_in_stored(controller, &self.saved);
+        }
         let env = controller.env_mut();
         if let Input::Frame(_) = input {
             self.frame = None;
@@ -399,19 +425,7 @@ impl Playground {
         match effect {
             Effect::Visit => memory::visit(slug),
             Effect::Save => {
-                // The lesson may be open in another tab too, where a bet may have come first.
-                let stored = memory::load(slug);
-                for (id, option) in stored.bets.iter() {
-                    controller.progress_mut().bets.insert(id.clone(), *option);
-                }
-                // An answer that was given or loaded there is later than one that was left alone here.
-                for (id, answer) in stored.answers.iter() {
-                    if controller.progress().answers.get(id) == self.saved.answers.get(id) {
-                        controller.progress_mut().answers.insert(id.clone(), *answer);
-                    }
-                }
-                controller.progress_mut().absorb(stored);
-                self.saved = controller.progress().clone();
+                self.saved = take_in_stored(controller, &self.saved);
                 if !memory::save(slug, controller.progress()) {
                     self.wires.act.emit(Action::Notice(Some(memory::will_be_lost("progress"))));
                 }

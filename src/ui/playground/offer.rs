@@ -23,6 +23,8 @@ pub fn view(state: &Controller, act: &Callback<Action>) -> Option<Html> {
     }
 
     let link_summary = state.link_summary();
+    let caption = state.session().run.said.as_ref().map_or("", |said| &said.say);
+    let words = link_summary.map_or("", |summary| summary.words_beside(caption));
     let offer = state.offer();
     let replay = match link_summary {
         // A setup that was sent before it was played has nothing to watch again.
@@ -39,8 +41,8 @@ pub fn view(state: &Controller, act: &Callback<Action>) -> Option<Html> {
     let way_back = state.way_back();
     let has_returned = state.has_returned();
     let switch = state.offer_to_switch_from_start();
-    // It waits for a place of its own, so that the stage keeps its size.
-    let has_customers = state.offers_customers() && way_back.is_none() && !has_returned;
+    // There is room for two ways, and more would shrink the stage.
+    let has_customers = state.offers_customers() && !has_returned;
     let has_ways = way_back.is_some() || has_returned || has_customers;
     let has_button = offer.is_some() || replay.is_some() || switch.is_some() || fix.is_some();
     if link_summary.is_none() && !has_button && !has_ways {
@@ -52,7 +54,7 @@ pub fn view(state: &Controller, act: &Callback<Action>) -> Option<Html> {
             if let Some(link_summary) = link_summary {
                 <p>
                     if let Some(setup) = &link_summary.setup { <b>{ "Setup:" }</b>{ format!(" {setup}. ") } }
-                    if !link_summary.words.is_empty() { <b>{ link_summary.lead }</b>{ " " }{ &link_summary.words } }
+                    if !words.is_empty() { <b>{ link_summary.lead }</b>{ " " }{ words } }
                     if link_summary.all_moves.is_some() {
                         { " " }<button class="link-btn" type="button" popovertarget="all-moves">{ "List every move" }</button>
                     }

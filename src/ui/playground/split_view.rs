@@ -7,7 +7,6 @@ use super::wires::Wires;
 use crate::lessons::mention::Roster;
 use crate::lessons::views::breaches;
 use crate::scenario::compare::Difference;
-use crate::scenario::compare::pair::Parting;
 use crate::ui::widgets::markup::emits;
 use crate::ui::widgets::part::part;
 use presenter::action::{Action, Comparing, Side};
@@ -133,28 +132,13 @@ fn head(state: &Controller, split: &SplitView, side: Side, act: &Callback<Action
     }
 }
 
-/// Describes where the runs diverge.
-fn parting_words(parting: &Parting) -> String {
-    let Parting { time_us, both, here, there } = parting;
-    let nothing = if both.is_empty() { "nothing happens at that moment" } else { "no such effect" };
-    // The text may already end in a period.
-    let open = |words: &str| words.trim_end_matches('.').to_owned();
-    let or_nothing =
-        |words: &String| if words.is_empty() { nothing.to_owned() } else { open(words) };
-    let event = if both.is_empty() { String::new() } else { format!(" ({})", open(both)) };
-    format!(
-        "The runs diverge at {}{event}. This run: {}. The other: {}.",
-        format_time(*time_us),
-        or_nothing(here),
-        or_nothing(there)
-    )
-}
-
 /// The strip that shows where the runs diverge, with buttons to go there and to end the comparison.
 fn strip(split: &SplitView, is_beside_fix: bool, act: &Callback<Action>) -> Html {
     let says = match &split.parting {
         _ if split.is_behind => "The other run is catching up.".to_owned(),
-        Some(parting) => parting_words(parting),
+        Some(parting) => {
+            format!("The runs diverge at {}{}", format_time(parting.time_us), parting.in_words())
+        }
         None => "No difference so far.".to_owned(),
     };
     let now_us = split.here.timeline().now_us();

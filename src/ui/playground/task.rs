@@ -2,6 +2,7 @@
 //! An audience can't see the card, so it is asked for its bet here.
 
 use super::{card, finish, help, miss};
+use crate::lessons::route::Next;
 use crate::lessons::{Bet, Experiment, order};
 use crate::sim::capital;
 use crate::ui::pictures::stage::tools::target_pointer;
@@ -153,6 +154,9 @@ fn alone(
     let timeline = state.session().run.timeline.borrow();
     let is_untouched = attempt.moves(&timeline).is_empty();
     let how = match attempt.state {
+        _ if state.session().view_state.playing && attempt.next == Next::Play && !is_untouched => {
+            "Now watch."
+        }
         _ if state.session().view_state.playing => "",
         _ if attempt.waits_every_us(&timeline).is_some() => {
             "You pick the moment: move now, or press Play to go on a little."

@@ -63,12 +63,11 @@ impl SliderProps {
     fn read(&self, typed: &str) -> Result<i64, String> {
         let SliderProps { min, max, number_format, .. } = *self;
         let step = self.step.max(1);
-        let number = typed.trim().trim_end_matches(self.unit.label).trim_end();
-        let value = number_format.value(number).filter(|value| (min..=max).contains(value));
+        let number = self.unit.read(number_format, typed);
+        let value = number.filter(|value| (min..=max).contains(value));
         value.filter(|value| (value - min) % step == 0).ok_or_else(|| {
             let [least, most, apart] = [min, max, step].map(|value| number_format.in_words(value));
-            let has_steps =
-                step > 1 || (number.contains(['.', ',']) && number_format.value(number).is_none());
+            let has_steps = step > 1 || (typed.contains(['.', ',']) && number.is_none());
             let steps = if has_steps { format!(" in steps of {apart}") } else { String::new() };
             format!("Enter a number from {least} to {most}{steps}.")
         })

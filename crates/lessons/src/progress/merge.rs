@@ -7,6 +7,9 @@ use crate::outage;
 /// Whether an option is a right answer to the question with this name.
 pub(super) type IsRight<'a> = &'a dyn Fn(&str, u8) -> bool;
 
+/// Follows a question's name, for a right first try that another browser's miss would hide.
+const FIRST_TRY: &str = ":first";
+
 /// A bet, with what its own browser knows of its outcome.
 #[derive(Clone, Copy)]
 struct Placed {
@@ -24,6 +27,13 @@ impl Placed {
 }
 
 impl Progress {
+    /// Whether this option was the reader's first answer to a question, in some browser, and no miss came before it.
+    pub fn is_first_try(&self, question: &str, option: u8) -> bool {
+        let is_unmissed = !self.answers.contains_key(&format!("{question}:missed"));
+        self.answers.get(&format!("{question}{FIRST_TRY}")) == Some(&option)
+            || is_unmissed && self.answers.get(&question.to_owned()) == Some(&option)
+    }
+
     /// Returns how many records that has added or changed.
     pub(super) fn merge(&mut self, other: &Progress, is_right: IsRight<'_>) -> usize {
         if self.reached.is_empty() {
@@ -41,7 +51,8 @@ impl Progress {
         for name in other.answers.keys() {
             // A bet's outcome goes where the bet goes.
             if name.strip_suffix(":settled").is_none_or(|id| !other.bets.contains_key(id)) {
-                let question = name.strip_suffix(":missed").unwrap_or(name);
+                let question =
+                    name.strip_suffix(":missed").or(name.strip_suffix(FIRST_TRY)).unwrap_or(name);
                 count += self.merge_answer(question, other, is_right);
             }
         }
@@ -69,6 +80,15 @@ impl Progress {
         // Review settles a miss by writing the right option over it, so that is the later one.
         let missed_name = format!("{question}:missed");
         let missed = best(&missed_name).or(beaten);
+        // Review asks again after a miss in either browser, but that takes no first try from the other.
+        let first_name = format!("{question}{FIRST_TRY}");
+        let first_try = [&*self, other].into_iter().find_map(|side| {
+            side.answers.get(question).copied().filter(|option| {
+                side.is_first_try(question, *option) && is_right(question, *option)
+            })
+        });
+        let first_try = first_try.filter(|_| missed.is_some()).or(both(&first_name).next());
+        self.note(first_name, first_try);
         self.note(question.to_owned(), answer) + self.note(missed_name, missed)
     }
 

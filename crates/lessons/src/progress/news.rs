@@ -85,8 +85,8 @@ impl News {
             let (id, suffix) = name.split_once(':').unwrap_or((name, ""));
             self.has_replaced |= suffix.is_empty() && old.answers.contains_key(name);
             let kind = match suffix {
-                "" | "missed" if slug == path::CAPSTONE.slug => "design choice",
-                "" | "missed" => "answer",
+                "" | "missed" | "first" if slug == path::CAPSTONE.slug => "design choice",
+                "" | "missed" | "first" => "answer",
                 _ => "bet",
             };
             self.add(kind, within(id));

@@ -47,8 +47,8 @@ pub fn read(writer: &mut Writer<'_>, id: String, mut fields: Fields<'_>) -> Resu
 
 /// A scenario that has been played.
 pub(super) struct Run {
-    id: String,
-    note: String,
+    pub id: String,
+    pub note: String,
     pub topic: u8,
     pub link: String,
 }

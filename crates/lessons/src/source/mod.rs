@@ -16,7 +16,7 @@ mod demo;
 pub mod document;
 mod ending;
 pub mod evidence;
-mod failures;
+pub mod failures;
 mod fields;
 pub mod figure;
 mod folder;

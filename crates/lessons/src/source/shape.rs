@@ -83,6 +83,8 @@ pub struct Shape {
     pub runs: Vec<(usize, String)>,
     /// The frames of those sections and of its questions, in their order.
     pub frames: Vec<Frame>,
+    /// The runs of its table of failures.
+    pub loans: Vec<super::failures::Loan>,
     /// The algorithms that its sections name, in their order.
     pub presets: Vec<Preset>,
     /// The pseudocode that it prints, in order.

@@ -76,6 +76,8 @@ pub enum Input {
     Frame(f64),
     /// A part of the program has arrived that nobody is waiting for, so more may be on offer.
     Loaded,
+    /// Another tab has stored something, which may be progress in this lesson.
+    Stored,
     /// The page's address has this fragment now, with its `#`.
     Address(String),
     /// The reader has left these runs on the page before it was loaded.

@@ -176,7 +176,7 @@ impl Controller {
                 self.try_runs();
                 self.frame(now_ms)
             }
-            Input::Loaded => Ok(()),
+            Input::Loaded | Input::Stored => Ok(()),
             Input::Address(fragment) => self.follow_address(&fragment),
             Input::Restore(places) => {
                 self.restore(places);

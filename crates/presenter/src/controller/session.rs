@@ -157,13 +157,15 @@ impl Session {
         self.place.text_part().or_else(|| self.made_at.clone())
     }
 
-    /// Notes where the run's link opens the text: at its card or figure, or else where the reader is.
+    /// Notes where the run's link opens the text: at its card or figure or a paragraph of that, or else where
+    /// the reader is.
     pub(super) fn note_anchor(&mut self, reading: Option<&Reading>) {
         let Some(origin) = &mut self.run.source.origin else { return };
         if let Some(own) = self.place.text_part() {
             origin.anchor = own.name();
             origin.passage.clear();
-            origin.paragraph.clear();
+            let here = reading.filter(|reading| reading.text_part == own);
+            origin.paragraph = here.map(|reading| reading.paragraph.clone()).unwrap_or_default();
         } else if let Some(reading) = reading.filter(|_| !matches!(self.place, Place::Link(_))) {
             origin.anchor.clone_from(&reading.heading);
             origin.paragraph.clone_from(&reading.paragraph);

@@ -40,7 +40,8 @@ impl Record {
                 let name = run.setup().algorithm.facts().get(usize::from(*fact))?.name;
                 authored(name, values, run, captions)?
             }
-            What::Harm(says) | What::Consequence(says) => (says.clone(), false),
+            What::Harm(says) => (capital(says), false),
+            What::Consequence(says) => (says.clone(), false),
             What::Refused(refusal) => (refusal_in_words(refusal, run.clock().world()), false),
             What::Interventions(entries) => (entries_in_words(entries, run, captions)?, false),
             What::Step | What::State => return None,

@@ -17,6 +17,22 @@ pub struct Parting {
     pub there: String,
 }
 
+impl Parting {
+    /// What differs, in sentences that follow the time.
+    pub fn in_words(&self) -> String {
+        let [both, here, there] =
+            [&self.both, &self.here, &self.there].map(|words| words.trim_end_matches('.'));
+        let occasion = if both.is_empty() { String::new() } else { format!(", when {both}") };
+        let subject = if both.is_empty() { "" } else { "that node " };
+        match (here, there) {
+            (_, "") => format!("{occasion}. Only in this run, {subject}{here}."),
+            ("", _) => format!("{occasion}. Only in the other run, {subject}{there}."),
+            _ if both.is_empty() => format!(". In this run, {here}. In the other, {there}."),
+            _ => format!("{occasion}. In this run, that node {here}. In the other, it {there}."),
+        }
+    }
+}
+
 /// Detects where two runs diverge.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Watch {
@@ -92,17 +108,13 @@ impl Watch {
             && a.reason == b.reason
             && is_same_state
             && sent(here, a).eq(sent(there, b));
-        (!is_same).then(|| {
-            let ways: [fn(&Timeline, &Event, &Timeline) -> String; 3] = [says, sends, becomes];
-            let mut words = ways.iter().map(|way| (way(here, a, there), way(there, b, here)));
-            words.find(|(here, there)| here != there).unwrap_or_else(|| {
-                // The states differ, but not in any displayed field.
-                (
-                    "its internal state differs from the other run's".to_owned(),
-                    "its internal state differs from this run's".to_owned(),
-                )
-            })
-        })
+        if is_same {
+            return None;
+        }
+        let ways: [fn(&Timeline, &Event, &Timeline) -> String; 3] = [says, sends, becomes];
+        let mut words = ways.iter().map(|way| (way(here, a, there), way(there, b, here)));
+        // A difference that no view shows is told once something comes of it.
+        words.find(|(here, there)| here != there)
     }
 }
 
@@ -129,20 +141,25 @@ fn sent<'a>(
 /// What the event's node said, as one sentence.
 fn says(_: &Timeline, event: &Event, _: &Timeline) -> String {
     let clauses = event.said.iter().map(|words| words.trim_end_matches('.'));
-    Vec::from_iter(clauses).join("; ")
+    let words = Vec::from_iter(clauses).join("; ");
+    if words.is_empty() { words } else { format!("says \u{201c}{words}\u{201d}") }
 }
 
-/// Describes the messages that the last event sent.
-fn sends(timeline: &Timeline, event: &Event, _: &Timeline) -> String {
-    if event.sent == 0 {
-        return "sends nothing".to_owned();
-    }
+/// The first message of the last event that the other run lacks.
+fn sends(timeline: &Timeline, event: &Event, other: &Timeline) -> String {
+    let theirs =
+        Vec::from_iter(other.record().trace.last().into_iter().flat_map(|last| sent(other, last)));
+    let own = timeline.clock().sent().zip(sent(timeline, event));
+    let mut extra = own.filter(|(_, message)| !theirs.contains(message));
+    let Some((first, _)) = extra.next() else { return String::new() };
+
     let world = timeline.clock().world();
-    let words = timeline.clock().sent().map(|flight| {
-        let message = world.algorithm().describe(&*flight.payload);
-        format!("\u{201c}{message}\u{201d} to {}", world.names().full(flight.id.to))
-    });
-    format!("sends {}", words.collect::<Vec<_>>().join(", "))
+    let message = world.names().within(&world.algorithm().describe(&*first.payload));
+    let more = match extra.count() {
+        0 => String::new(),
+        count => format!(", and {count} more"),
+    };
+    format!("sends \u{201c}{message}\u{201d} to {}{more}", world.names().full(first.id.to))
 }
 
 /// The fields of the event's node that are not as they are in the other run.
@@ -153,7 +170,8 @@ fn becomes(timeline: &Timeline, event: &Event, other: &Timeline) -> String {
     };
     let theirs = fields(other);
     let mine = fields(timeline).into_iter().filter(|field| !theirs.contains(field));
-    mine.map(|field| format!("{} {}", field.name, field.value)).collect::<Vec<_>>().join(", ")
+    let words = Vec::from_iter(mine.map(|field| format!("{} = {}", field.name, field.value)));
+    if words.is_empty() { String::new() } else { format!("now has {}", words.join(", ")) }
 }
 
 /// Two runs at the same moment, and what watches them.

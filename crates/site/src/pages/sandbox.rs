@@ -9,6 +9,7 @@ use crate::pages::widgets::{Opening, playground};
 use faultline::lessons::path::{self, EPILOGUE, FALLACIES};
 use faultline::lessons::preset::{Preset, Shelf};
 use faultline::lessons::source::Lesson;
+use faultline::lessons::source::failures::Loan;
 use faultline::lessons::views::Views;
 use faultline::lessons::{LessonData, outage};
 use faultline::sim::capital;
@@ -30,7 +31,7 @@ pub fn list<'a>(
     // A draft may not have it.
     let first = lessons.clone().find(|lesson| lesson.data.slug == FIRST).zip(views.get(FIRST));
     let (cluster, data) =
-        first.map(|(lesson, views)| lab(lesson, views, shelves)).transpose()?.unzip();
+        first.map(|(lesson, views)| lab(lesson, views, shelves, &[])).transpose()?.unzip();
     let runs = first.map(|(lesson, _)| Runs::Sandbox(lesson.data.number));
 
     let body = html! {
@@ -142,12 +143,17 @@ fn item(slug: &str, entry: &Entry, presets: &[&Preset]) -> Html {
 }
 
 /// A playground with a lesson's algorithms, and the data for its program.
-fn lab(lesson: &Lesson, views: &Views, shelves: Vec<Shelf>) -> Result<(Html, String), String> {
+fn lab(
+    lesson: &Lesson,
+    views: &Views,
+    shelves: Vec<Shelf>,
+    loans: &[Loan],
+) -> Result<(Html, String), String> {
     let LessonData { number, slug, title, captions, .. } = &lesson.data;
     let run_of = |preset: &Preset| {
         lesson.data.scenarios.iter().find(|run| preset.scenario.as_ref() == Some(&run.id)).cloned()
     };
-    let data = LessonData {
+    let mut data = LessonData {
         scenarios: views.presets.iter().filter_map(run_of).collect(),
         number: *number,
         slug: path::sandbox(slug),
@@ -157,17 +163,25 @@ fn lab(lesson: &Lesson, views: &Views, shelves: Vec<Shelf>) -> Result<(Html, Str
     };
     let mut views = views.without_lesson();
     views.shelves = shelves;
+    for loan in loans.iter().filter(|loan| loan.topic == *number) {
+        loan.lend(&mut data, &mut views);
+    }
     let still = first_picture(&data, &views)?;
     let data = page::data(&(&data, views))
         .ok_or_else(|| format!("{slug}: the sandbox's data cannot be written."))?;
     Ok((playground(&still, Opening::Lab), data))
 }
 
-/// The page on which the algorithms of a lesson run by themselves.
-pub fn page(lesson: &Lesson, views: &Views, shelves: Vec<Shelf>) -> Result<Page, String> {
+/// The page on which the algorithms of a lesson run by themselves, and those of the `loans` that use them.
+pub fn page(
+    lesson: &Lesson,
+    views: &Views,
+    shelves: Vec<Shelf>,
+    loans: &[Loan],
+) -> Result<Page, String> {
     let (_, read, address) = text(lesson);
     let LessonData { number, slug, title, .. } = &lesson.data;
-    let (cluster, data) = lab(lesson, views, shelves)?;
+    let (cluster, data) = lab(lesson, views, shelves, loans)?;
     let description = format!(
         "The algorithms of {read} \u{201c}{title}\u{201d} on a cluster of your own making, with no lesson around them."
     );

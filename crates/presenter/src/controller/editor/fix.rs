@@ -91,6 +91,10 @@ impl Controller {
         {
             return None;
         }
+        // The run is the fix.
+        if self.senders_repair().is_some() && matches!(self.verdict(), Some(Verdict::Earlier(_))) {
+            return None;
+        }
         let failure = failure(self.main_promise(), &session.run.timeline.borrow());
         failure.filter(|failure| matches!(failure, Failure::Fact | Failure::Invariant(_)))
     }

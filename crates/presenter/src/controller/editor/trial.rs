@@ -242,7 +242,7 @@ impl Trial {
                 Ending { rest_us: last_us.min(ending.rest_us + self.lingers_us), ..ending }
             }
             (None, None) if let Some((rest_us, why)) = stall => {
-                let says = format!("No promise breaks, but the work has to wait: {why}.");
+                let says = format!("No promise breaks, but there is a wait: {why}.");
                 Ending { rest_us, ..at(end_us, Some(Outcome::Waiting), says) }
             }
             (None, None) if self.paused().is_some() => {

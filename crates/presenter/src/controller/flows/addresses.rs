@@ -34,7 +34,7 @@ impl Controller {
         } else if fragment.is_empty() && was_preset {
             self.leave_preset()
         } else if let Some(id) = fragment.strip_prefix(PLAY) {
-            self.play_beat(id)
+            if self.views.is_sandbox { self.play_frame(id) } else { self.play_beat(id) }
         } else if let Some(link) = fragment.strip_prefix("#watch=") {
             self.admit(Kind::Open)?;
             self.open_to_watch(link)

@@ -81,7 +81,9 @@ impl Controller {
 
     /// The run whose settings the switches on a card show.
     pub fn settings_of(&self, index: usize) -> Option<Run> {
-        if self.is_on_stage(index) && self.session.run.replay.is_none() {
+        let is_senders =
+            self.link_summary().is_some() && self.senders_card(&self.session.run) == Some(index);
+        if (self.is_on_stage(index) || is_senders) && self.session.run.replay.is_none() {
             return Some(self.session.run.handle().at_step());
         }
 

@@ -46,7 +46,7 @@ impl Controller {
         self.env.host.ok_or(NO_HOST)
     }
 
-    /// Whether the page offers to replay the reader's faults with customers.
+    /// Whether the page offers to replay the run with customers. The opening has no room for that.
     pub fn offers_customers(&self) -> bool {
         let scenario = &self.session.run.scenario;
         let is_store = scenario.entry().is_ok_and(|entry| entry.algorithm.store().is_some());
@@ -55,7 +55,7 @@ impl Controller {
             && !self.views.is_sandbox
             && self.is_free_play()
             && self.session.comparison.difference().is_none()
-            && !self.session.own_faults_us().is_empty()
+            && (self.has_time_passed() || !self.session.own_faults_us().is_empty())
     }
 
     /// Whether the strip leads to Compare.
@@ -191,15 +191,17 @@ impl OpenRun {
     pub(crate) fn for_page(self, views: &Views) -> Result<Self, String> {
         let given = &*self.scenario;
         let entry = given.entry().map_err(|why| why.to_string())?;
-        if !views.is_sandbox || entry.algorithm.store().is_none() {
+        let preset = views.presets.iter().find(|preset| preset.scenario == self.source.name);
+        // Any other run is there for its script.
+        let is_listed = preset.is_some() || self.source.name.is_none();
+        if !views.is_sandbox || !is_listed || entry.algorithm.store().is_none() {
             return Ok(self);
         }
 
         // A lesson's run has numbers that are chosen to be watched, such as a heartbeat every 3 s.
         let usual = Scenario::new(given.topic, given.algorithm, given.seed);
         let mut scenario = Scenario { nodes: given.nodes, ..usual.map_err(|why| why.to_string())? };
-        let presets = views.presets.iter().filter(|preset| preset.scenario == self.source.name);
-        for (index, value) in presets.take(1).flat_map(|preset| &preset.settings) {
+        for (index, value) in preset.into_iter().flat_map(|preset| &preset.settings) {
             scenario.params.set(*index, *value);
         }
         scenario.params.set_customers(Some(Customers::default()));

@@ -71,6 +71,15 @@ impl Controller {
         self.open(next, OldRun::Kept)
     }
 
+    /// The same, and shows at once how it came about.
+    pub(super) fn play_frame(&mut self, id: &str) -> Done {
+        self.open_frame(id)?;
+        match self.unwatched_still().cloned() {
+            Some(frame) if !self.env.reduces_motion => self.play_up_to(&frame),
+            _ => Ok(()),
+        }
+    }
+
     pub(super) fn frame_named(&self, id: &str) -> Result<Frame, String> {
         let frame = self.views.frame(id).cloned();
         frame.ok_or_else(|| format!("This lesson has no passage called {id}."))

@@ -175,6 +175,8 @@ impl Controller {
             (_, Some(latest)) => ("Back to my run", latest),
             (here, None) => ("Back to my earlier run", here?),
         };
+        let is_senders = matches!(place, Place::Link(_)) && run.is_unchanged;
+        let label = if is_senders { "Back to the shared run" } else { label };
         Some(WayBack { label, place: place.clone(), run, old: OldRun::Kept })
     }
 

@@ -99,6 +99,7 @@ impl Controller {
         let repair = self.session.attempt().and_then(|attempt| {
             Some((attempt.last_setting(&timeline)?.1, attempt.reached.reached_us?))
         });
+        let repair = repair.or_else(|| self.senders_repair());
         let earlier = main.zip(repair).and_then(|(main, at)| promise::earlier(main, &timeline, at));
         let on_call = self.session.attempt().filter(|_| self.is_outage());
         let restored = || promise::restored(main?, &timeline, on_call?.reached.reached_us?);

@@ -8,12 +8,12 @@ use crate::controller::open_run::{OpenRun, lesson_scenario};
 use crate::controller::player::Trigger;
 use crate::controller::promise::Verdict;
 use crate::controller::same_moves::{is_setup, skipped};
-use crate::controller::setup::{is_setting, start_alike};
+use crate::controller::setup::{is_setting, param_of, start_alike};
 use crate::controller::{Controller, Done, Effect, Place, Session};
 use crate::director::Rest;
 use engine::sim::Position;
 use lessons::goal;
-use lessons::views::Promise;
+use lessons::views::{Promise, breach_moments};
 use scenario::Scenario;
 use scenario::link::{self, Source};
 use std::rc::Rc;
@@ -29,6 +29,22 @@ pub struct LinkSummary {
     pub words: String,
     /// Every move, if `words` only counts some of them.
     pub all_moves: Option<Vec<String>>,
+    win: Option<Win>,
+}
+
+impl LinkSummary {
+    /// Its words, without a last sentence that this caption has too.
+    pub fn words_beside(&self, caption: &str) -> &str {
+        self.words.strip_suffix(caption).unwrap_or(&self.words).trim_end()
+    }
+}
+
+/// A sender's way to the goal of an experiment. The times are in virtual microseconds.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+struct Win {
+    /// When they last changed a setting.
+    set_us: Option<u64>,
+    reached_us: u64,
 }
 
 impl Controller {
@@ -61,10 +77,11 @@ impl Controller {
         Ok(next)
     }
 
-    /// A session in the view of the scenario that the run began as, with the promise that it had there.
+    /// A session in the view of the card or the scenario that the run began as, with the promise that it had there.
     pub(super) fn session_as_at_origin(&self, place: Place, run: OpenRun) -> Session {
         let promise = self.senders_promise(&run);
-        let view = self.views.of_run(run.scenario.algorithm, run.source.base_name());
+        let of_card = self.senders_card(&run).and_then(|index| self.views.experiments.get(index));
+        let view = of_card.or(self.views.of_run(run.scenario.algorithm, run.source.base_name()));
         let mut next = self.session.followed_by(place, run);
         next.show(view);
         next.view_from(None);
@@ -112,15 +129,42 @@ impl Controller {
         };
 
         self.base_scenario(&origin.scenario, run)?;
-        let experiment = self.lesson.experiments.iter().position(|experiment| {
-            experiment.id == origin.experiment
-                && [&experiment.scenario, &experiment.solution].contains(&&origin.scenario)
-        });
-        let view = match experiment {
+        let view = match self.senders_card(run) {
             Some(index) => self.views.experiments.get(index),
             None => self.views.of_run(algorithm, Some(&origin.scenario)),
         };
         view?.promise.clone()
+    }
+
+    /// The index of the experiment that the sender had open, if their run began as its scenario or solution.
+    pub(crate) fn senders_card(&self, run: &OpenRun) -> Option<usize> {
+        let name = run.source.base_name()?;
+        let index = self.experiment_index(&run.source.origin.as_ref()?.experiment)?;
+        let experiment = &self.lesson.experiments[index];
+        (experiment.scenario == name || experiment.solution == name).then_some(index)
+    }
+
+    /// How the sender has reached their card's goal, in a run that has just been replayed.
+    fn senders_win(&self) -> Option<Win> {
+        let index = self.senders_card(&self.session.run)?;
+        let experiment = &self.lesson.experiments[index];
+        let (_, start) = lesson_scenario(&self.lesson, self.topic, &experiment.scenario).ok()?;
+        let timeline = self.session.run.timeline.borrow();
+        let objective = &self.cards[index].objective;
+
+        let reached_us =
+            objective.standing_with(None, &timeline, start.moment.at.time_us).reached_us?;
+        let mut moves = timeline.journal().iter().skip(start.journal.len());
+        let set_us =
+            moves.rfind(|entry| param_of(&entry.what).is_some()).map(|entry| entry.at.time_us);
+        Some(Win { set_us, reached_us })
+    }
+
+    /// When the sender changed their last setting, and when that reached the goal, as long as the run is
+    /// theirs and has got so far.
+    pub(crate) fn senders_repair(&self) -> Option<(u64, u64)> {
+        let Win { set_us, reached_us } = self.link_summary()?.win?;
+        (self.session.run.now_us() >= reached_us).then_some((set_us?, reached_us))
     }
 
     /// The line on a run that was sent, until the reader makes it their own.
@@ -161,7 +205,15 @@ impl Controller {
         let last_fault =
             entries.iter().rfind(|(_, entry)| !is_request(&entry.what) && !is_setting(&entry.what));
         let last_move_us = entries.last().map_or(0, |(_, entry)| entry.at.time_us);
-        sentences.extend(self.outcome(last_fault.map(|(step, _)| *step), last_move_us));
+        let win = self.senders_win();
+        let first_breach =
+            breach_moments(self.main_promise(), &timeline).first().map(|(step, _)| *step);
+        let is_breach_older =
+            first_breach.zip(entries.first()).is_some_and(|(breach, (step, _))| breach < *step);
+        sentences.extend(match (is_breach_older, win) {
+            (true, Some(_)) => Some("That reaches the experiment\u{2019}s goal.".to_owned()),
+            _ => self.outcome(last_fault.map(|(step, _)| *step), last_move_us, is_breach_older),
+        });
 
         // Links without an anchor may be too old to tell the page's requests from the sender's.
         let source = &self.session.run.source;
@@ -172,7 +224,7 @@ impl Controller {
         let lead = if is_attributed { "The sender\u{2019}s moves:" } else { "In this run:" };
         let all_moves = moves.in_full();
         let has_news = setup.is_some() || !sentences.is_empty();
-        has_news.then(|| LinkSummary { setup, lead, words: sentences.join(" "), all_moves })
+        has_news.then(|| LinkSummary { setup, lead, words: sentences.join(" "), all_moves, win })
     }
 
     /// Without a known script, there is no telling what the sender has set.
@@ -182,15 +234,26 @@ impl Controller {
     }
 
     /// A broken promise, or else the answer to the fault of that step, or else how the promise stands.
-    /// An answer from before the last move may no longer be true.
-    fn outcome(&self, fault_step: Option<u64>, last_move_us: u64) -> Option<String> {
+    /// An answer from before the last move may no longer be true, and a breach that `is_older` than the
+    /// first is no outcome of the moves.
+    fn outcome(
+        &self,
+        fault_step: Option<u64>,
+        last_move_us: u64,
+        is_older: bool,
+    ) -> Option<String> {
         let timeline = self.session.run.timeline.borrow();
         let last = timeline.consequences().last();
         let answer =
             last.filter(|last| Some(last.fault_step) == fault_step && last.time_us >= last_move_us);
         match (self.verdict(), answer) {
-            (Some(Verdict::Broken(words) | Verdict::Harm(words, _)), _) => Some(words + "."),
+            (Some(Verdict::Broken(words) | Verdict::Harm(words, _)), _) if !is_older => {
+                Some(words + ".")
+            }
             (_, Some(answer)) => Some(answer.says.clone()),
+            (Some(Verdict::Broken(words) | Verdict::Harm(words, _)), None) => {
+                Some(format!("Before the first move: {words}."))
+            }
             (verdict, None) => verdict.map(|verdict| verdict.why()),
         }
     }

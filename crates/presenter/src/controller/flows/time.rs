@@ -257,6 +257,12 @@ impl Controller {
 
         let stopwatch = self.env.stopwatch;
         let from_us = self.session.run.now_us();
+        // A fault that was made during a pause has had no requests yet to meet.
+        let awaits_answer = self.session.run.timeline.borrow().awaits_consequence();
+        if time_us > from_us && awaits_answer && self.is_free_play() && self.session.has_run_out() {
+            let clients = self.clients();
+            self.session.run.head_for_answer(clients).map_err(error_text)?;
+        }
         self.seek(|timeline| {
             if time_us <= timeline.now_us() || play_for(PATIENCE_MS, timeline, time_us, stopwatch)?
             {

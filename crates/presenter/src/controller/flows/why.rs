@@ -64,8 +64,10 @@ impl Controller {
             Overlay::Found { .. } => true,
             _ => self.experiment().is_some_and(is_won),
         };
-        let has_failed = |verdict: Verdict| {
-            !matches!(verdict, Verdict::Holds(_) | Verdict::Beatable(_) | Verdict::NotPromised(_))
+        let has_failed = |verdict: Verdict| match verdict {
+            Verdict::Holds(_) | Verdict::Beatable(_) | Verdict::NotPromised(_) => false,
+            Verdict::Earlier(_) => self.senders_repair().is_none(),
+            _ => true,
         };
         self.can_ask()
             && self.session.local_viewer.is_none()

@@ -80,7 +80,7 @@ fn pages_saying(words: &str) -> Vec<Page> {
         .unwrap(),
         fallacies::page(root, lesson, &lessons).unwrap(),
         capstone::page(root, &design, &design_shape, &lessons).unwrap(),
-        sandbox::page(lesson, &views, Vec::new()).unwrap(),
+        sandbox::page(lesson, &views, Vec::new(), &[]).unwrap(),
         sandbox::list(lessons.values(), &BTreeMap::new()).unwrap(),
         review::page(&lessons, &shapes),
         puzzles::page(lesson, &puzzle, &lessons).unwrap(),
