@@ -1,11 +1,11 @@
 // A store with customers: frames per second at 100 requests a second on five servers, the time of a review and its longest frame, and how the
-// time to play a run grows with its length. The aims are 60, 5 s, and twelve times the time for ten times the length. Run it on an idle machine,
+// time to play a run grows with its length while one node is cut off. The aims are 60, 5 s, and twelve times the time for ten times the length. Run it on an idle machine,
 // after `scripts/test site e2e`:
 //
 //   node benches/customers.mjs
 
 import { LAPTOP, readerTest } from '../tests/e2e/harness.mjs';
-import { now, openLesson, openTool, opened } from '../tests/e2e/lesson.mjs';
+import { choose, node, now, openLesson, openTool, opened, pause } from '../tests/e2e/lesson.mjs';
 
 /** @typedef {Parameters<typeof openLesson>[0]} Page */
 
@@ -13,6 +13,7 @@ const WATCH_MS = 10_000;
 const STORES = [['raft-store', 'raft-store'], ['08-leader-election', 'raft'], ['04-replication', 'single-leader'], ['04-replication', 'leaderless'], ['04-replication', 'chain'], ['01-cap-theorem', 'replicated-register']];
 /** The lengths of a short run and a long one, in seconds. */
 const LENGTHS = [60, 600];
+const CUT_SECOND = 5;
 
 /**
  * Runs in the page: counts frames until the selector matches, or the time is over.
@@ -69,6 +70,9 @@ for (const [sandbox, store] of STORES) {
   for (const seconds of LENGTHS) {
     readerTest(`${store}: ${seconds} s`, { viewport: LAPTOP }, async (/** @type {Page} */ page) => {
       await openBusyStore(page, sandbox, store);
+      await type(page, 'Pause at second', CUT_SECOND);
+      await choose(page, node(page, 0), 'Partition');
+      await pause(page);
       const began = performance.now();
       await type(page, 'Pause at second', seconds);
       // One press plays for at most a second.

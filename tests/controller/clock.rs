@@ -211,3 +211,17 @@ fn every_opening_plays_on_or_says_why_it_has_stopped_and_stops_for_no_promise_tw
         faults.into_iter().filter(|_| has_opening(slug)).filter_map(flaw).collect()
     });
 }
+
+#[test]
+fn pausing_at_a_later_second_makes_the_extra_request_that_playing_would() {
+    let mut page = Page::of("08");
+    page.play(30_000.0);
+    let requests =
+        |page: &Page| page.session().run.timeline.borrow().clock().world().operations().len();
+    let before = requests(&page);
+    page.intervene(Intervention::Do(Choice::Crash(NodeId(2))));
+    page.act(Action::Pause);
+
+    page.act(Action::PauseAt(page.session().run.now_us() + 10_000_000));
+    assert!(requests(&page) > before);
+}

@@ -319,3 +319,22 @@ fn a_recipient_reads_the_senders_request() {
     let words = received(&page).link_summary().unwrap().words.clone();
     assert!(words.contains("Node 1 crashes. Node 2 is asked"), "{words}");
 }
+
+#[test]
+fn after_a_reload_undo_takes_back_the_last_move_and_redo_makes_it_again() {
+    let mut first = with_a_crash("08");
+    crash(&mut first, 2);
+    let mut page = reloaded(&first);
+    let crashes = |page: &Page| {
+        let timeline = page.session().run.timeline.borrow();
+        let is_crash = |entry: &&Entry| matches!(entry.what, Intervention::Do(Choice::Crash(_)));
+        timeline.branch().journal.iter().filter(is_crash).count()
+    };
+
+    let counts = [Action::Undo, Action::Undo, Action::Redo, Action::Redo].map(|action| {
+        page.act(action);
+        crashes(&page)
+    });
+    assert_eq!(counts, [1, 0, 1, 2]);
+    assert_eq!(received(&first).undo_offer(), None);
+}

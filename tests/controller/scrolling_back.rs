@@ -244,10 +244,10 @@ fn choosing_the_openings_algorithm_leaves_the_openings_run_at_the_top() {
 }
 
 #[test]
-fn a_link_names_its_senders_card_or_figure_or_else_their_paragraph_passage_and_heading() {
+fn a_link_names_its_senders_paragraph_and_their_card_or_figure_or_else_their_passage_and_heading() {
     for (part, names) in [
-        (card("two-leaders"), "experiment-two-leaders a=raft"),
-        (figure(900_000), "picture-900000 a=raft"),
+        (card("two-leaders"), "p=1 experiment-two-leaders a=raft"),
+        (figure(900_000), "p=1 picture-900000 a=raft"),
         (section(RUN), "p=1 run=crash-the-leader.opening at-work a=raft"),
         (TextPart::Opening, "p=1 at-work a=raft"),
     ] {

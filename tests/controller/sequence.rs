@@ -72,9 +72,6 @@ fn after_a_crash_every_diagram_fits_a_slide_with_type_of_full_size() {
             return Vec::new();
         };
         let file = figure.file("");
-        if let Ok(folder) = std::env::var("SEQ") {
-            std::fs::write(format!("{folder}/{}.svg", slug.replace('/', "-")), &file).unwrap();
-        }
 
         let is_slide = file.contains(r#"width="1024" height="576""#);
         let is_legible = file.matches("scale(").count() == file.matches("scale(1.00)").count();

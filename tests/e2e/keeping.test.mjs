@@ -331,3 +331,21 @@ readerTest.slow('a link opens beside the card that it was sent from, and the whe
   }
   assert.equal(await recipient.evaluate(() => scrollY), scrolled);
 });
+
+readerTest.slow('a link from a paragraph below a card opens beside it, also in a tab that is scrolled elsewhere', DESK, async (page, { newPage }) => {
+  const lesson = 'lessons/09-distributed-locking/';
+  const paragraph = (one) => one.locator('main p', { hasText: 'A payment provider checks no token' });
+  await openLesson(page, '', lesson);
+  await paragraph(page).evaluate((one) => one.scrollIntoView({ block: 'center', behavior: 'instant' }));
+  await realFrames(page, 60);
+  await crash(page, 1);
+  const link = await linkOf(page);
+
+  const recipient = await newPage();
+  await openLesson(recipient, '', lesson);
+  await recipient.evaluate(() => scrollTo({ top: 700, behavior: 'instant' }));
+  await recipient.evaluate((address) => (location.href = address), link);
+  await hasDown(recipient, 1);
+  const isInView = (one) => one.getBoundingClientRect().bottom > 0 && one.getBoundingClientRect().top < innerHeight;
+  await eventually('the paragraph', () => paragraph(recipient).evaluate(isInView));
+});

@@ -1,4 +1,5 @@
-// "Larger text" keeps the reader's place.
+// "Larger text" and turning a phone keep the reader's place.
+import { realFrames } from './frames.mjs';
 import { TOUCH, readerTest } from './harness.mjs';
 import { openLesson } from './lesson.mjs';
 
@@ -29,3 +30,17 @@ for (const [name, settings] of Object.entries(WINDOWS)) {
     }
   });
 }
+
+readerTest.slow('the passage in the middle of a phone stays in view when the phone is turned, and turned back', WINDOWS.phone, async (page) => {
+  await openLesson(page, '', 'lessons/07-paxos/');
+  const passage = page.locator('.prose > p:not(.section-run)').nth(15);
+  await passage.evaluate((one) => one.scrollIntoView({ block: 'center', behavior: 'instant' }));
+
+  for (const viewport of [{ width: 750, height: 342 }, WINDOWS.phone.viewport]) {
+    await realFrames(page, 30);
+    await page.setViewportSize(viewport);
+    await realFrames(page, 10);
+    const { y, height } = await passage.boundingBox();
+    assert.ok(y < viewport.height && y + height > 0, `at a width of ${viewport.width}, it is at ${y}`);
+  }
+});

@@ -97,3 +97,9 @@ fn an_unknown_section_is_passed_over_if_its_tag_is_odd_and_asks_for_a_newer_page
 fn a_section_that_is_repeated_is_damage() {
     assert_eq!(link::decode(&with_section(3, &[0, 0, 0]), TOPICS), Err(LinkError::Damaged));
 }
+
+#[test]
+fn a_link_in_lower_case_is_damaged_and_not_from_a_newer_site() {
+    let lowered = with_section(201, b"later").to_lowercase();
+    assert_eq!(link::decode(&lowered, TOPICS), Err(LinkError::Damaged));
+}

@@ -286,9 +286,10 @@ fn with_timeouts_that_do_not_fit_no_client_is_served() {
 #[test]
 fn a_timeout_that_is_shortened_leaves_a_client_waiting_for_the_old_one() {
     let shorter = [set("election_timeout_min_ms", 300), set("election_timeout_max_ms", 600)];
-    let run = steady(with_timeouts(store("read index"), 15_000, 20_000));
-    // With the new timeouts, the promise would allow less than this.
-    let played = run.all(shorter.map(|act| (100, act))).play_s(14);
+    let run = steady(with_timeouts(store("read index"), 12_000, 20_000));
+    let played = run.all(shorter.map(|act| (100, act))).play_s(11);
+    let mut allowed_us = played.0.promises().into_iter().filter_map(|promise| promise.within_us);
+    assert!(allowed_us.next().is_some_and(|us| us < 10_900_000));
     assert_eq!(ended(&played, "clients-served"), ["fixed-timeouts"]);
     assert_eq!(played.outcomes(), [None]);
 }

@@ -45,11 +45,20 @@ fn check(one: Value, other: Value, expect: Value) {
 #[test]
 fn a_right_answer_stays_right_with_the_miss_on_record() {
     let right = json!({ "answers": { "why": 2 } });
-    let both = json!({ "answers": { "why": 2, "why:missed": 0 } });
+    let both = json!({ "answers": { "why": 2, "why:missed": 0, "why:first": 2 } });
     check(right.clone(), json!({ "answers": { "why": 0, "why:missed": 0 } }), both.clone());
     // The first releases noted no misses.
     check(right.clone(), json!({ "answers": { "why": 0 } }), both);
     check(right.clone(), right.clone(), right);
+}
+
+#[test]
+fn a_right_first_try_counts_whatever_the_other_browser_has_missed() {
+    let right = progress(json!({ "answers": { "why": 2 } }));
+    let second_try = progress(json!({ "answers": { "why": 2, "why:missed": 0 } }));
+    assert!(merged(&right, &second_try).is_first_try("why", 2));
+    assert!(merged(&second_try, &merged(&second_try, &right)).is_first_try("why", 2));
+    assert!(!merged(&second_try, &second_try).is_first_try("why", 2));
 }
 
 #[test]

@@ -28,7 +28,8 @@ pub fn drop_repeats(span: &mut Span) {
     let changes =
         span.moments.iter().filter(|moment| moment.status.is_some() || moment.cuts.is_some());
     let changes_us = Vec::from_iter(changes.map(|moment| moment.time_us));
-    let era = |message: &Message| changes_us.partition_point(|time_us| *time_us <= message.sent_us);
+    let phase =
+        |message: &Message| changes_us.partition_point(|time_us| *time_us <= message.sent_us);
 
     for message in std::mem::take(&mut span.messages) {
         let link = (message.from, message.to);
@@ -36,7 +37,7 @@ pub fn drop_repeats(span: &mut Span) {
         let is_repeat = on_link.take(ROUND_MAX).enumerate().any(|(back, before)| {
             before.words == message.words
                 && before.sent_us <= message.sent_us
-                && (back == 0 || era(before) == era(&message))
+                && (back == 0 || phase(before) == phase(&message))
                 && (message.end == End::Open || is_lost(before) == is_lost(&message))
         });
         if !is_repeat {

@@ -63,8 +63,10 @@ impl Clients {
                     self.set_back([id.from, id.to]);
                 }
             }
-            // What is sent to a dead server is no client's bad luck while other servers answer.
-            (Some(Choice::Drop(id)), _) if world.status(id.to) != Status::Down => {
+            // Other servers may stand in for one that is dead or cut off. Only the algorithm can tell.
+            (Some(Choice::Drop(id)), _)
+                if world.status(id.to) != Status::Down && !world.is_cut(id.from, id.to) =>
+            {
                 self.set_back([id.from, id.to]);
             }
             _ => {}

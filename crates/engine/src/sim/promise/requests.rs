@@ -4,7 +4,7 @@
 use super::patience::{Patience, seconds};
 use super::{Liveness, fault};
 use crate::sim::account::{Account, Failing};
-use crate::sim::sorted::SortedMap;
+use crate::sim::sorted::{SortedMap, SortedSet};
 use crate::sim::{Clock, NodeId, Operation, Outcome, Status, World};
 
 /// When the latest request was made that has succeeded, and when one last did.
@@ -83,9 +83,10 @@ pub(super) fn stall(
     let mut by_command: SortedMap<u16, Served> = SortedMap::new();
     // For each client: its successes, and its requests since then.
     let mut clients: SortedMap<(NodeId, u16), (Served, Vec<&Operation>)> = SortedMap::new();
-    // When each node last refused a request on the spot.
-    let mut refused_us: SortedMap<NodeId, u64> = SortedMap::new();
+    // The nodes that have refused their latest request on the spot.
+    let mut refusing: SortedSet<NodeId> = SortedSet::new();
     for request in world.operations() {
+        refusing.remove(&request.node);
         let command = request.call.command;
         let (own, unserved) = clients.get_or_insert_with((request.node, command), Default::default);
         if let Some(done_us) = success_us(world, request) {
@@ -100,7 +101,7 @@ pub(super) fn stall(
             }
         // A request that makes no sense, or is made at the wrong node, is refused at once.
         } else if is_instant(request) {
-            refused_us.insert(request.node, request.invoked_us);
+            refusing.insert(request.node);
         } else if world.status(request.node) != Status::Down && !is_abandoned(request) {
             unserved.push(request);
         }
@@ -139,7 +140,7 @@ pub(super) fn stall(
             && others.asked_us <= Some(last_us + brief_us.max(2 * turn_us));
         // A client with one request at a time fails only once, and then turns all others away.
         let is_blocked = world.names().is_client(*node)
-            && refused_us.get(node) > Some(&last_us)
+            && refusing.contains(node)
             && unserved.last().is_some_and(|last| last.done.is_none() && is_late(last, *own));
         if !is_unserved && !is_starved && !is_blocked {
             return None;

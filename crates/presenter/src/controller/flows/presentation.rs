@@ -101,8 +101,9 @@ impl Controller {
         });
         let repair = repair.or_else(|| self.senders_repair());
         let earlier = main.zip(repair).and_then(|(main, at)| promise::earlier(main, &timeline, at));
-        let on_call = self.session.attempt().filter(|_| self.is_outage());
-        let restored = || promise::restored(main?, &timeline, on_call?.reached.reached_us?);
+        let reached_us = self.session.attempt().and_then(|attempt| attempt.reached.reached_us);
+        let restored_us = reached_us.or_else(|| self.senders_win_us()).filter(|_| self.is_outage());
+        let restored = || promise::restored(main?, &timeline, restored_us?);
         // The promise is about the run, and not about the reader's copy of its history.
         let verdict = earlier.or_else(restored).or_else(|| promise::verdict(main, &timeline));
         // The band judges the work that a fault has met. That new work would wait is for the caption.

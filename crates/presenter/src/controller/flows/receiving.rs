@@ -160,11 +160,15 @@ impl Controller {
         Some(Win { set_us, reached_us })
     }
 
-    /// When the sender changed their last setting, and when that reached the goal, as long as the run is
-    /// theirs and has got so far.
+    /// When the sender reached the goal, as long as the run is theirs and has got so far.
+    pub(crate) fn senders_win_us(&self) -> Option<u64> {
+        let reached_us = self.link_summary()?.win?.reached_us;
+        (self.session.run.now_us() >= reached_us).then_some(reached_us)
+    }
+
+    /// The same, after the time at which they changed their last setting.
     pub(crate) fn senders_repair(&self) -> Option<(u64, u64)> {
-        let Win { set_us, reached_us } = self.link_summary()?.win?;
-        (self.session.run.now_us() >= reached_us).then_some((set_us?, reached_us))
+        self.link_summary()?.win?.set_us.zip(self.senders_win_us())
     }
 
     /// The line on a run that was sent, until the reader makes it their own.

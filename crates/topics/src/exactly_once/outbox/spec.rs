@@ -113,7 +113,7 @@ pub const LIVENESS: &[Liveness] = &[Liveness::new(
 .moves_with(&["charged", "event-known"])
 .holding_up_work()
 .in_vain_when(&["event-known"], &["charged"], |world, tries| {
-    let is_held_up = tries.count > 0 && !is_all_charged(world) && is_next_a_repeat(world)?;
+    let is_held_up = tries.count > 1 && !is_all_charged(world) && is_next_a_repeat(world)?;
     is_held_up.then_some("repeats of old events hold up new orders")
 })
 .starved_when(|world| {

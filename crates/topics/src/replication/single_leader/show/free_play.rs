@@ -17,6 +17,8 @@ type Nodes<'a> = Cluster<'a, SingleLeader>;
 
 /// With fewer writes than this, a follower that is gone looks like one that lags as usual.
 const WRITES_TO_SHOW: Position = 3;
+/// A new write gets none of the letters of so many requests before it.
+const LETTERS_AVOIDED: usize = 20;
 const PAUSE_MS: u32 = 100;
 
 pub fn consequence(after: &After<'_>) -> Option<Answer> {
@@ -45,7 +47,17 @@ pub fn next_work(cluster: &Nodes<'_>, _: &Ghost) -> Work {
         return Work::Ongoing;
     }
 
-    let letters = (0..WRITES_TO_SHOW).map(|nth| Letter::nth(end(log) + nth).to_string());
+    // A lost write has left the log, but the client was told of its letter.
+    let requests = cluster.world().operations();
+    let is_used = |letter: &String| {
+        requests
+            .iter()
+            .rev()
+            .take(LETTERS_AVOIDED)
+            .any(|request| request.call.text(0) == Some(letter))
+    };
+    let letters = (end(log)..).map(|place| Letter::nth(place).to_string());
+    let letters = letters.filter(|letter| !is_used(letter)).take(WRITES_TO_SHOW as usize);
     Work::Requests(letters.map(|letter| Ask::new(PAUSE_MS, leader, "write").text(letter)).collect())
 }
 
