@@ -214,12 +214,12 @@ fn every_opening_plays_on_or_says_why_it_has_stopped_and_stops_for_no_promise_tw
 
 #[test]
 fn pausing_at_a_later_second_makes_the_extra_request_that_playing_would() {
-    let mut page = Page::of("08");
+    let mut page = Page::of("01");
     page.play(30_000.0);
     let requests =
         |page: &Page| page.session().run.timeline.borrow().clock().world().operations().len();
     let before = requests(&page);
-    page.intervene(Intervention::Do(Choice::Crash(NodeId(2))));
+    page.intervene(Intervention::Do(Choice::Crash(NodeId(1))));
     page.act(Action::Pause);
 
     page.act(Action::PauseAt(page.session().run.now_us() + 10_000_000));

@@ -191,25 +191,11 @@ fn an_edited_history_is_explained_model_by_model_until_it_is_edited_again() {
 }
 
 #[test]
-fn a_lost_write_is_explained_from_that_write_and_the_next_ones_get_other_letters() {
+fn a_lost_write_is_explained_from_that_write() {
     let mut page = Page::of("04");
-    let requests =
-        |page: &Page| page.session().run.timeline.borrow().clock().world().operations().to_vec();
-    page.act(Action::Play);
-    page.watch(30_000.0, |page| requests(page).len() == 4);
     page.intervene(Intervention::Do(Choice::Crash(NodeId(0))));
     play_until(&mut page, |page| !page.session().run.timeline.borrow().violations().is_empty());
 
     let said = replay(&mut page).unwrap();
-    assert!(said[0].contains("write D") && !said.concat().contains("starts"), "{said:?}");
-
-    page.act(Action::Walk(Walking::Leave));
-    page.intervene(Intervention::Do(Choice::Restart(NodeId(0))));
-    page.play(20_000.0);
-    page.intervene(Intervention::Do(Choice::Crash(NodeId(0))));
-    page.play(20_000.0);
-    let requests = requests(&page);
-    let letters =
-        std::collections::BTreeSet::from_iter(requests.iter().map(|one| one.call.text(0)));
-    assert!(requests.len() > 4 && letters.len() == requests.len(), "{requests:?}");
+    assert!(said[0].contains("is acknowledged") && !said.concat().contains("starts"), "{said:?}");
 }

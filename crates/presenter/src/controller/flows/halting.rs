@@ -120,7 +120,7 @@ impl Controller {
         let is_by_hand = run.timeline.borrow().clock().is_manual();
         let halt = match self.session.lack_of_work() {
             _ if is_at_limit && extent.rest == Rest::Never => {
-                self.session.frame.is_some().then_some(Halt::Passage)
+                (self.session.frame.is_some() && !self.views.is_sandbox).then_some(Halt::Passage)
             }
             _ if is_at_limit && run.source.is_shared() && run.now_us() == run.opened_us() => {
                 Some(Halt::Link)

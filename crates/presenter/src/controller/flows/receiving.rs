@@ -162,13 +162,14 @@ impl Controller {
 
     /// When the sender reached the goal, as long as the run is theirs and has got so far.
     pub(crate) fn senders_win_us(&self) -> Option<u64> {
-        let reached_us = self.link_summary()?.win?.reached_us;
-        (self.session.run.now_us() >= reached_us).then_some(reached_us)
+        let run = &self.session.run;
+        let reached_us = run.link_summary.as_ref()?.win?.reached_us;
+        (run.now_us() >= reached_us && !run.has_new_moves()).then_some(reached_us)
     }
 
     /// The same, after the time at which they changed their last setting.
     pub(crate) fn senders_repair(&self) -> Option<(u64, u64)> {
-        self.link_summary()?.win?.set_us.zip(self.senders_win_us())
+        self.session.run.link_summary.as_ref()?.win?.set_us.zip(self.senders_win_us())
     }
 
     /// The line on a run that was sent, until the reader makes it their own.

@@ -194,8 +194,9 @@ impl<'a> Inquiry<'a> {
         let last_changes: Vec<u64> =
             self.needed().filter_map(|one| self.last_change(one)).collect();
         let first_needed = self.needed().next().map_or(0, |one| one.step);
-        // Where clients ask for the work, the nodes' first start only sets the scene.
-        let has_requests = self.past.all.iter().any(Happening::is_request);
+        // If a fault has broken a promise, the nodes' first start only sets the scene.
+        let has_culprit =
+            self.past.timeline.broke_now() && self.needed().any(Move::is_fault_or_setting);
 
         let mut all = Vec::new();
         for one in &self.past.all {
@@ -207,7 +208,7 @@ impl<'a> Inquiry<'a> {
                 _ if is_fault => continue,
                 _ if self.landmarks.contains(&step) => plain + SCORE_PREMISE,
                 _ if self.is_amount => continue,
-                _ if has_requests && one.is_start() && one.event.time_us == 0 => continue,
+                _ if has_culprit && one.is_start() && one.event.time_us == 0 => continue,
                 _ if last_changes.contains(&step) => plain + SCORE_PREMISE,
                 _ if sending == Some(step) => plain + SCORE_PREMISE / 2,
                 _ if end.is_some_and(|end| end.shape == one.shape) => plain / 3,
@@ -221,13 +222,17 @@ impl<'a> Inquiry<'a> {
 
     /// The step of a node's last change: before its restart, as it may have forgotten that, or after a
     /// request whose work has stalled, as that is where it stopped. Of a crash that broke a promise, it is
-    /// the node's last answer.
+    /// the last thing that the node achieved.
     fn last_change(&self, cause: &Move) -> Option<u64> {
         let steps = match cause.deed {
-            "crash" if self.finding.is_violation() => {
-                let is_answer =
-                    |one: &Happening| one.event.step < cause.step && one.answered.is_some();
-                return Some(self.past.last_at(*cause.nodes.first()?, &is_answer)?.event.step);
+            "crash" if self.past.timeline.broke_now() => {
+                let is_result = |one: &Happening| {
+                    let has_fact = !self.past.fired(one.event.step).is_empty();
+                    one.event.step < cause.step
+                        && !one.is_start()
+                        && (has_fact || one.answered.is_some())
+                };
+                return Some(self.past.last_at(*cause.nodes.first()?, &is_result)?.event.step);
             }
             "restart" => 0..cause.step,
             "command" if self.finding.is_wait() => cause.step..u64::MAX,

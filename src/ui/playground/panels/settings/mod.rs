@@ -25,7 +25,7 @@ use yew::prelude::*;
 const RULE: &str = "Until you play, every setting is part of the setup. Later, load, network, \
     timeouts, and rules change the running system, and anything else replays your moves with the \
     new value. Another number of nodes starts a new run. Reset keeps only your settings.";
-const ASKS_AGAIN: &str = "After a fault, or when the run has nothing left to do, the clients ask \
+const ASKS_AGAIN: &str = "If a fault would go unnoticed, or nothing is left to do, the clients ask \
     once more. They never overwrite a value that you wrote.";
 
 /// What the panel shows of the controller, besides the run.
