@@ -70,7 +70,10 @@ pub const ASSUMPTIONS: &[Assumption] = &[
 pub const LIVENESS: &[Liveness] = &[work_begins::<Replicated>(|params, _| {
     3 * params.us(TTL) + 10 * params.us(RETRY) + ELECTIONS_US
 })
-.behind_when(why_behind)];
+.behind_when(why_behind)
+.starved_when(|world| {
+    spec::why_shut_out::<Replicated>(world).or_else(|| why_leader_is_out_of_touch(world))
+})];
 
 fn why_behind(world: &World) -> Option<&'static str> {
     let cluster = world.cluster::<Locked<Replicated>>();
@@ -80,6 +83,19 @@ fn why_behind(world: &World) -> Option<&'static str> {
         .or_else(|| why_leaderless(servers))
         .or_else(|| why_taken(world))
         .or_else(|| why_slow(world))
+}
+
+/// The other servers only send such a client back to the leader.
+fn why_leader_is_out_of_touch(world: &World) -> Option<&'static str> {
+    let cluster = world.cluster::<Locked<Replicated>>();
+    let leaders = cluster.up().filter_map(|(node, disk, memory)| {
+        memory.keeper()?.raft.is_leader().then_some((disk.keeper()?.current_term, node))
+    });
+    let (_, leader) = leaders.max()?;
+
+    let is_cut = |client| world.is_cut(client, leader) || world.is_cut(leader, client);
+    spec::is_any_with_work::<Replicated>(world, is_cut)
+        .then_some("a client has lost touch with the leader")
 }
 
 /// Why nobody can get the lock, although nobody works under it.

@@ -63,11 +63,13 @@ pub const fn work_begins<L: Lock>(within_us: Setting<u64>) -> Liveness {
         .despite_down(|_, nodes| nodes)
         .stuck_when(what_is_down::<L>)
         .behind_when(why_behind::<L>)
-        .starved_when(|world| {
-            is_a_client_shut_out::<L>(world)
-                .then_some("a client has lost touch with the lock or the storage")
-        })
+        .starved_when(why_shut_out::<L>)
         .in_vain_when(BEGUN, WRITTEN, why_abandoned::<L>)
+}
+
+pub fn why_shut_out<L: Lock>(world: &World) -> Option<&'static str> {
+    is_a_client_shut_out::<L>(world)
+        .then_some("a client has lost touch with the lock or the storage")
 }
 
 /// A client is served once its write is taken, however long it has rightly waited for the lock.
@@ -181,11 +183,16 @@ pub fn is_a_client_shut_out<L: Lock>(world: &World) -> bool {
         present(world, client, 0..keepers) < majority(keepers)
             || present(world, client, keepers..keepers + 1) == 0
     };
+    is_any_with_work::<L>(world, is_shut_out)
+}
+
+/// Whether this is true of a client that has work to do.
+pub fn is_any_with_work<L: Lock>(world: &World, is_so: impl Fn(NodeId) -> bool) -> bool {
     world.cluster::<Locked<L>>().up().any(|(node, _, memory)| {
         let has_work = memory
             .client()
             .is_some_and(|(job, _)| job.phase != Phase::Idle || world.params().on(REPEAT));
-        has_work && is_shut_out(node)
+        has_work && is_so(node)
     })
 }
 
