@@ -194,3 +194,14 @@ pub fn pausing<P: Protocol>(cluster: &Cluster<'_, P>, node: NodeId) -> Knob {
 pub fn whose(voter: NodeId, counter: NodeId, names: Names) -> String {
     if voter == counter { "own".to_owned() } else { format!("from {}", names.short(voter)) }
 }
+
+/// A node in a small circle: its letter or number, or the initials of the name that it was given.
+pub fn initials(names: Names, node: NodeId) -> String {
+    let name = names.short(node);
+    if name.chars().count() <= 2 {
+        return name;
+    }
+    let mut letters = name.split([' ', '-']).filter_map(|word| word.chars().next());
+    let first = letters.next();
+    first.into_iter().chain(letters.find(|letter| !letter.is_lowercase())).collect()
+}

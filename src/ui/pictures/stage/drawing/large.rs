@@ -40,7 +40,7 @@ const fn drawer(kind: DrawingKind) -> Draw {
         DrawingKind::Ring => ring_alone_or_with_bins,
         DrawingKind::Rounds => drawer!(Rounds, |_, _, pen| rounds::draw(pen)),
         DrawingKind::Sheet => drawer!(Sheet, |data, area, _| sheet::draw(data, area)),
-        DrawingKind::Tape => drawer!(Tape, |data, area, _| tape::draw(data, area)),
+        DrawingKind::Tape => drawer!(Tape, |data, area, pen| tape::draw(data, area, pen.scene)),
         DrawingKind::Windows => drawer!(Windows, |data, area, _| windows::draw(data, area)),
     }
 }

@@ -3,7 +3,7 @@
 use super::piece::{self, Form};
 use super::{GAP, LINE, TEXT, described, label, label_from};
 use crate::lessons::typeset::text_width;
-use crate::sim::scene::{Bracket, Fill, Tape};
+use crate::sim::scene::{Bracket, Drawing, Fill, Scene, Seat, Tape};
 use crate::ui::widgets::svg::{layer, path, rounded, sized_text};
 use presenter::stage::card::shortened;
 use presenter::stage::geometry::{Area, Point, polyline, translate};
@@ -41,9 +41,15 @@ fn columns(tape: &Tape, count: usize) -> Vec<Option<usize>> {
     kept.map(Some).chain([None]).chain(last.map(Some)).collect()
 }
 
-pub fn draw(tape: &Tape, area: Area) -> Html {
+pub fn draw(tape: &Tape, area: Area, scene: &Scene) -> Html {
     let beside = |words: &str| (text_width(words, TEXT) / LINE + 0.4).ceil() * LINE;
-    let names = if tape.name.is_empty() { 0.0 } else { beside(&tape.name) };
+    // Tapes above one another begin in one line.
+    let others =
+        scene.at(Seat::Board).flat_map(Drawing::parts).filter_map(|drawing| match drawing {
+            Drawing::Tape(other) => Some(beside(&other.name)),
+            _ => None,
+        });
+    let names = if tape.name.is_empty() { 0.0 } else { others.fold(beside(&tape.name), f32::max) };
     let left = area.left + if names > 0.0 { names.max(beside(&tape.copies_name)) } else { 0.0 };
     let right = area.right - if tape.note.is_empty() { 0.0 } else { beside(&tape.note).max(48.0) };
     let least = tape.pieces.iter().map(piece::width).fold(LINE, f32::max) + 1.0;

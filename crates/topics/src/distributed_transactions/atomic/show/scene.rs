@@ -1,7 +1,9 @@
 //! The votes that the coordinator or an acceptor has collected, and at each bank its lock and who waits for it.
 
 use super::signed_dollars;
-use crate::common::scene::{arrived, asking, crashing, places, put_some, row, sent, single};
+use crate::common::scene::{
+    arrived, asking, crashing, initials, places, put_some, row, sent, single,
+};
 use crate::common::text::whole_ms;
 use crate::distributed_transactions::atomic::account::Waiting;
 use crate::distributed_transactions::atomic::log::Record;
@@ -228,7 +230,8 @@ fn votes<C: Commit>(
     });
     let (votes, count) = (Vec::from_iter(votes), banks(cluster.nodes()).count());
     let pieces = votes.iter().map(|(bank, yes)| {
-        Piece::new(bank.0, cluster.names().short(*bank), Tone::Good).filled_if(*yes, Fill::Struck)
+        Piece::new(bank.0, initials(cluster.names(), *bank), Tone::Good)
+            .filled_if(*yes, Fill::Struck)
     });
     let yes = votes.iter().filter(|(_, yes)| *yes).count();
     // A bank's votes share their row with its account.

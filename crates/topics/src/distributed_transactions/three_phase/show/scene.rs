@@ -1,6 +1,6 @@
 //! The banks that have confirmed the pre-commit to the coordinator.
 
-use crate::common::scene::{arrived, places};
+use crate::common::scene::{arrived, initials, places};
 use crate::distributed_transactions::atomic::{Atomic, COORDINATOR, Tx, banks};
 use crate::distributed_transactions::three_phase::ThreePhase;
 use crate::distributed_transactions::three_phase::message::Message;
@@ -13,7 +13,7 @@ pub fn confirmations(cluster: &Cluster<'_, Atomic<ThreePhase>>, tx: Tx, trace: &
             flight.id.from == *bank && flight.id.to == COORDINATOR && *message == Message::Ack(tx)
         })
     };
-    let piece = |bank: NodeId| Piece::new(bank.0, cluster.names().short(bank), Tone::Candidate);
+    let piece = |bank: NodeId| Piece::new(bank.0, initials(cluster.names(), bank), Tone::Candidate);
     let pieces = Vec::from_iter(banks(cluster.nodes()).filter(has_confirmed).map(piece));
 
     let count = banks(cluster.nodes()).count();
