@@ -12,6 +12,7 @@ pub mod controller;
 pub mod customers;
 pub mod demo;
 pub mod director;
+mod gather;
 pub mod local_view;
 pub mod meters;
 pub mod moment;

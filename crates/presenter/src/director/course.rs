@@ -3,6 +3,7 @@
 use super::pace::Span;
 use super::planner::{Plan, Planner, moves_just_made};
 use super::{Brief, Extent};
+use crate::gather::gather;
 use crate::narrator::Sentence;
 use engine::sim::{MessageId, Timeline};
 use scenario::deed::Target;
@@ -110,7 +111,7 @@ impl Course {
 /// caused, the one that they need next, and a few that they are looking at.
 fn first_featured(timeline: &Timeline, brief: &Brief) -> BTreeSet<MessageId> {
     let in_flight = || timeline.clock().world().in_flight_unordered();
-    let mut featured = BTreeSet::from_iter(brief.wanted);
+    let mut featured: BTreeSet<MessageId> = gather(brief.wanted);
     if in_flight().count() <= IN_SIGHT_MAX {
         featured.extend(in_flight().map(|flight| flight.id));
     }

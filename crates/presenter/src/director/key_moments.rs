@@ -1,9 +1,11 @@
 //! Chooses the few moments of a run that get a sentence.
 
 use super::Brief;
+use crate::gather::gather;
 use crate::moment::Moment;
 use crate::narrator::is_fault;
 use crate::narrator::{Record, Sentence, What};
+use engine::sim::sorted::sort_by_key;
 use engine::sim::timeline::Entry;
 use engine::sim::{Choice, Intervention, Timeline};
 use lessons::goal::{self, Condition, Goal};
@@ -83,7 +85,7 @@ pub fn choose(
     });
     candidates.extend(consequences.map(|record| Candidate { rank: Rank::Consequence, record }));
     candidates.retain(|one| one.rank < Rank::Routine || segment.tells_routine);
-    candidates.sort_by_key(|one| (one.rank, one.record.moment.time_us));
+    sort_by_key(&mut candidates, |one| (one.rank, one.record.moment.time_us));
 
     let mut chosen = BTreeMap::new();
     for Candidate { rank, record } in candidates {
@@ -153,7 +155,7 @@ fn rank_facts(
         requests.filter_map(|request| Some(request.done.as_ref()?.0)).collect();
 
     let mut known: BTreeSet<u16> =
-        told.iter().rev().map_while(|moment| moment.record.fact()).collect();
+        gather(told.iter().rev().map_while(|moment| moment.record.fact()));
     let mut entries = entries.iter().peekable();
     let mut candidates = Vec::new();
     for (place, (fired, caption)) in captioned.iter().enumerate() {

@@ -4,6 +4,7 @@ use super::key_moments::{self, Segment};
 use super::pace::{Pace, Span};
 use super::traffic::{self, NEAR_MAX, Trip};
 use super::{Brief, Extent, Rest};
+use crate::gather::gather;
 use crate::moment::Moment;
 use crate::narrator::{Record, Sentence};
 use engine::check::explorer::replay::PACE_US;
@@ -82,7 +83,7 @@ impl Planner {
             moves: moves_just_made(timeline).cloned().collect(),
             is_first: true,
             is_quiet: false,
-            due_us: flights.map(|flight| (flight.id, flight.ends_us)).collect(),
+            due_us: gather(flights.map(|flight| (flight.id, flight.ends_us))),
         }
     }
 
@@ -247,7 +248,7 @@ impl Planner {
     /// The steps whose messages matter.
     fn key_steps(&self, moments: &[Sentence], until_us: u64) -> Vec<u64> {
         let reached = key_moments::steps_reached(&self.ahead, &self.brief);
-        let mut times_us = BTreeSet::from_iter(reached.iter().map(|(time_us, _)| *time_us));
+        let mut times_us: BTreeSet<u64> = gather(reached.iter().map(|(time_us, _)| *time_us));
         match &self.brief.stops_us {
             Some(stops_us) => times_us.extend(stops_us),
             None => times_us.extend(moments.iter().map(|moment| moment.time_us())),
@@ -320,7 +321,7 @@ impl Planner {
     fn set_pace(&self, plan: &mut Plan, trips: &[Trip]) {
         let Brief { detail, draws_messages, shows_moves, span_us, .. } = self.brief;
         let moves = self.events().filter(|event| shows_moves && event.by_hand);
-        let moves_us: BTreeSet<u64> = moves.map(|event| event.time_us).collect();
+        let moves_us: BTreeSet<u64> = gather(moves.map(|event| event.time_us));
 
         let mut times_us = vec![self.from_us, plan.until_us];
         times_us.extend(self.events().map(|event| event.time_us));
@@ -341,7 +342,7 @@ impl Planner {
             let featured =
                 Vec::from_iter(trips.iter().filter(|trip| trip.distance <= detail.reach));
             pace.feature(&featured);
-            plan.featured = featured.iter().map(|trip| trip.id).collect();
+            plan.featured = gather(featured.iter().map(|trip| trip.id));
         }
         let move_ms = MOVE_MS.min(MOVES_MS_MAX / moves_us.len() as f64);
         for time_us in moves_us {

@@ -1,6 +1,7 @@
 //! Tells the messages that matter from routine traffic, by their kind and by how near they are to
 //! a key moment. How long they take to show has no part in that.
 
+use crate::gather::gather;
 use engine::sim::{Choice, Event, Flight, Intervention, MessageId, Timeline};
 use std::collections::{BTreeMap, BTreeSet};
 use std::iter::successors;
@@ -90,7 +91,7 @@ pub fn measure(
     key_steps: impl Iterator<Item = u64>,
     named: &BTreeSet<MessageId>,
 ) {
-    let mut distances: BTreeMap<u64, u8> = key_steps.map(|step| (step, 0)).collect();
+    let mut distances: BTreeMap<u64, u8> = gather(key_steps.map(|step| (step, 0)));
 
     // Backward, along the chains of messages that lead to those steps.
     for trip in trips.iter_mut().rev() {

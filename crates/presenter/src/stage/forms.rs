@@ -1,5 +1,6 @@
 //! What a command's form offers. What it writes is new to the run, so that rival writes differ.
 
+use crate::gather::gather;
 use engine::sim::{ArgumentKind, CommandSpec, World};
 use std::collections::BTreeSet;
 
@@ -41,7 +42,7 @@ fn written(name: &str, world: &World) -> BTreeSet<String> {
         let place = spec.arguments.iter().position(|(other, _)| *other == name)?;
         Some(operation.call.arguments.get(place)?.to_string())
     });
-    values.collect()
+    gather(values)
 }
 
 /// The value that comes `index` places after `first`: 8 after 7, Y after X, "def" after "abc", and

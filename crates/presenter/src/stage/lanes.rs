@@ -3,6 +3,7 @@
 use super::arrangement::Arrangement;
 use super::geometry::{Area, Point};
 use engine::sim::scene::{Band, Drawing, Lanes, Pin, Scene, Seat};
+use engine::sim::sorted::sort_by;
 use engine::sim::{MessageId, NodeId};
 use lessons::typeset::text_width;
 
@@ -159,7 +160,7 @@ impl Field {
         let mut pins = std::mem::take(&mut self.lanes.pins);
         let mut labeled =
             Vec::from_iter(pins.iter_mut().rev().filter(|pin| !pin.piece.text.is_empty()));
-        labeled.sort_by(|a, b| b.at.total_cmp(&a.at));
+        sort_by(&mut labeled, |a, b| b.at.total_cmp(&a.at));
 
         let mut free_until = vec![f32::MAX; self.ys.len()];
         for pin in labeled {

@@ -4,6 +4,7 @@ use crate::common::scene::{arrived, recent, sent};
 use crate::leader_election::raft::Raft;
 use crate::leader_election::raft::log::{Entry, Index, Log, Term};
 use crate::leader_election::raft::message::{Message, Verdict};
+use engine::sim::sorted::sort_by_key;
 use engine::sim::{Cluster, NodeId, Trace};
 
 /// The nodes whose votes have reached a candidate in a term, in their order, each with its time.
@@ -43,7 +44,7 @@ pub fn deleted(
             gone.extend(held.filter(|(index, entry)| !log.holds(*index, entry.term)));
         }
     }
-    gone.sort_by_key(|(index, entry)| (*index, entry.term));
+    sort_by_key(&mut gone, |(index, entry)| (*index, entry.term));
     gone.dedup();
     gone
 }

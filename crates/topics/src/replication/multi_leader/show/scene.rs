@@ -8,6 +8,7 @@ use crate::replication::multi_leader::basket::{Basket, timestamps_decide};
 use crate::replication::multi_leader::spec::ghost::Ghost;
 use crate::replication::multi_leader::spec::replicas;
 use engine::sim::scene::{Fill, Headline, Knob, Look, Piece, Scene, Seat, Slots, Typing};
+use engine::sim::sorted::sort_by;
 use engine::sim::{Cluster, NodeId, Tone, list};
 
 pub fn scene(cluster: &Cluster<'_, MultiLeader>, ghost: &Ghost) -> Scene {
@@ -81,7 +82,7 @@ fn headline(cluster: &Cluster<'_, MultiLeader>, ghost: &Ghost, is_item_back: boo
 
     let mut baskets =
         Vec::from_iter(replicas(cluster).map(|(node, one)| one.shown(node, cluster.params())));
-    baskets.sort();
+    sort_by(&mut baskets, Ord::cmp);
     baskets.dedup();
     let versions = replicas(cluster).map(|(_, replica)| replica.versions.all().len()).max();
     Headline::calm(match (baskets.len(), versions) {

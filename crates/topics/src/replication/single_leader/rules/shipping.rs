@@ -11,6 +11,7 @@ use crate::replication::single_leader::{
     Cx, Entry, Epoch, Leading, Message, NODES_MAX, Position, Stable, This, Timer, Volatile, at, end,
 };
 use engine::sim::pages::Pages;
+use engine::sim::sorted::sort_by;
 use engine::sim::{CommandId, NodeId, Outcome};
 
 /// How many writes a leader takes from its other clients.
@@ -228,7 +229,7 @@ pub fn expect_copies(leading: &Leading, cx: &mut Cx<'_>) {
 fn shipped_to(leading: &Leading, me: NodeId, needed: u16) -> Option<Position> {
     let others = leading.has.iter().enumerate().filter(|(node, _)| *node != me.index());
     let mut has: Vec<Position> = others.map(|(_, position)| *position).collect();
-    has.sort_unstable_by(|a, b| b.cmp(a));
+    sort_by(&mut has, |a, b| b.cmp(a));
     has.get(usize::from(needed.checked_sub(1)?)).copied()
 }
 

@@ -20,6 +20,7 @@ use engine::sim::pages::Pages;
 use engine::sim::scene::{
     Board, Fill, Headline, Knob, Log, Look, Piece, Scene, Seat, Seats, Staging, Symbol, Table,
 };
+use engine::sim::sorted::sort_by_key;
 use engine::sim::{Cluster, MessageId, NodeId, Tone};
 
 type Nodes<'a> = Cluster<'a, SingleLeader>;
@@ -187,13 +188,13 @@ fn columns(cluster: &Nodes<'_>, ghost: &Ghost) -> Vec<Column> {
             Column::new(position, *entry, if is_saved { Fate::Saved } else { Fate::Unanswered })
         }));
     }
-    columns.sort_by_key(Column::order);
+    sort_by_key(&mut columns, Column::order);
     columns.dedup_by_key(|column| column.order());
 
     let lost = folded(lost, room / 2);
     columns.drain(..columns.len().saturating_sub(room - lost.len()));
     columns.extend(lost);
-    columns.sort_by_key(Column::order);
+    sort_by_key(&mut columns, Column::order);
     columns
 }
 
