@@ -85,6 +85,7 @@ fn each_link_of_the_closing_design_plays_to_its_failure_in_its_own_words() {
         loan.lend(&mut lesson, &mut views);
 
         let mut page = Page::with(lesson, views);
+        assert_eq!(page.session().run.scenario, sandbox.session().run.scenario);
         page.tell(Input::Address(format!("#play={}", loan.frame.id)));
         assert!(page.session().view_state.playing, "{}", loan.frame.id);
         page.watch(60_000.0, |page| !page.session().view_state.playing);

@@ -134,8 +134,8 @@ impl Controller {
         views: Rc<Views>,
         topic: &'static Topic,
     ) -> Result<Self, String> {
-        let run = OpenRun::first(&lesson, topic)?.for_page(&views)?;
-        let mut session = Session::new(Place::first_of(&lesson), run);
+        let run = OpenRun::first(&lesson, &views, topic)?.for_page(&views)?;
+        let mut session = Session::new(Place::first_of(&lesson, &views), run);
         session.show_as_in(&views);
         session.run.show_names(&views);
         let card = |objective| Card { objective, switches: Default::default() };

@@ -172,9 +172,13 @@ impl OpenRun {
         self
     }
 
-    /// What a page opens with: the lesson's first run, or else its first algorithm.
-    pub fn first(lesson: &LessonData, topic: &'static Topic) -> Result<Self, String> {
-        match lesson.scenarios.first() {
+    /// What a page opens with: its [`opening`], or else its first algorithm.
+    pub fn first(
+        lesson: &LessonData,
+        views: &Views,
+        topic: &'static Topic,
+    ) -> Result<Self, String> {
+        match opening(lesson, views) {
             Some(first) => Self::named(lesson, topic, &first.id, &|scenario| scenario),
             None => Self::of_algorithm(topic, 0),
         }
@@ -365,4 +369,10 @@ impl OpenRun {
         self.edits += 1;
         what(Rc::make_mut(&mut self.extras));
     }
+}
+
+/// A page's first run. A sandbox may also hold runs that only another page's links lead to.
+pub(super) fn opening<'a>(lesson: &'a LessonData, views: &Views) -> Option<&'a ScenarioData> {
+    let is_listed = |id| views.presets.iter().any(|preset| preset.scenario.as_ref() == Some(id));
+    lesson.scenarios.first().filter(|run| !views.is_sandbox || is_listed(&run.id))
 }

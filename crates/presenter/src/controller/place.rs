@@ -4,8 +4,10 @@
 //! differ for a run from a link or from the list, and several passages may name one scenario.
 
 use super::kept::KeptRun;
+use super::open_run::opening;
 use super::{Figure, TextPart};
 use lessons::LessonData;
+use lessons::views::Views;
 use serde::{Deserialize, Serialize};
 
 /// The most runs that a page keeps.
@@ -34,8 +36,8 @@ pub enum Place {
 
 impl Place {
     /// Where a page opens: at the lesson's first run, or else its first algorithm.
-    pub(super) fn first_of(lesson: &LessonData) -> Place {
-        let first = lesson.scenarios.first();
+    pub(super) fn first_of(lesson: &LessonData, views: &Views) -> Place {
+        let first = opening(lesson, views);
         first.map_or(Place::Algorithm(0), |first| Place::Scenario(first.id.clone()))
     }
 

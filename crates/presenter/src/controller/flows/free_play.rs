@@ -2,6 +2,7 @@
 
 use super::opening::OldRun;
 use crate::controller::extra_work::{self, Clients};
+use crate::controller::open_run::opening;
 use crate::controller::player::Trigger;
 use crate::controller::setup::param_of;
 use crate::controller::source::OpenedBy;
@@ -23,7 +24,7 @@ impl Controller {
     /// Whether this is free play on the run that the lesson or a preset opens with, or that such a run
     /// offers at its end, also with another setup.
     pub(crate) fn is_on_opening(&self) -> bool {
-        let names = self.lesson.scenarios.first().zip(self.session.run.source.origin.as_ref());
+        let names = opening(&self.lesson, &self.views).zip(self.session.run.source.origin.as_ref());
         let is_first = names.is_some_and(|(first, origin)| first.id == origin.scenario);
         let is_preset = self.views.presets.iter().any(|preset| self.session.began_as(preset));
         // A link may name a scenario that it does not start from.

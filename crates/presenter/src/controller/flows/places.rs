@@ -44,7 +44,7 @@ impl Controller {
 
     /// Where the page opens.
     pub(crate) fn first_place(&self) -> Place {
-        Place::first_of(&self.lesson)
+        Place::first_of(&self.lesson, &self.views)
     }
 
     /// The reader is using the playground. A run that the text has not brought up belongs from now on

@@ -2,6 +2,7 @@
 
 use crate::action::{ClickTarget, StageMode};
 use crate::controller::editor::Slide;
+use crate::controller::open_run::opening;
 use crate::controller::promise::{self, Verdict};
 use crate::controller::walkthrough::Walkthrough;
 use crate::controller::{Controller, click_target};
@@ -12,7 +13,7 @@ impl Controller {
     /// Whether the lesson is as it opened, and the reader has yet to use the playground. Its tour is
     /// then the one way to start that stands out.
     pub fn is_at_opening(&self) -> bool {
-        let first = self.lesson.scenarios.first().map(|scenario| &scenario.id);
+        let first = opening(&self.lesson, &self.views).map(|scenario| &scenario.id);
         !self.is_visited
             && !self.lesson.tour.is_empty()
             && self.is_led_by_text()
