@@ -5,7 +5,7 @@
 //   node benches/customers.mjs
 
 import { LAPTOP, readerTest } from '../tests/e2e/harness.mjs';
-import { choose, node, now, openLesson, openTool, opened, pause } from '../tests/e2e/lesson.mjs';
+import { control, node, now, openLesson, openTool, opened, pause } from '../tests/e2e/lesson.mjs';
 
 /** @typedef {Parameters<typeof openLesson>[0]} Page */
 
@@ -71,7 +71,8 @@ for (const [sandbox, store] of STORES) {
     readerTest(`${store}: ${seconds} s`, { viewport: LAPTOP }, async (/** @type {Page} */ page) => {
       await openBusyStore(page, sandbox, store);
       await type(page, 'Pause at second', CUT_SECOND);
-      await choose(page, node(page, 0), 'Partition');
+      await control(page, 'Partition').click();
+      await node(page, 0).click();
       await pause(page);
       const began = performance.now();
       await type(page, 'Pause at second', seconds);
