@@ -59,13 +59,15 @@ fn events(scenario: &Scenario, to_us: u64) -> Vec<Happened> {
         let state = event
             .actor
             .map_or(0, |node| timeline.clock().world().slot(node).unwrap().fingerprint());
-        let sent = timeline
-            .clock()
-            .sent()
-            .filter(|_| event.sent > 0)
-            .map(|flight| stable_hash(&(flight.id.to, flight.payload.fingerprint())));
-        let state = sent.fold(state, u64::wrapping_add);
-        events.push((event, state));
+        let sent = timeline.clock().sent().filter(|_| event.sent > 0).map(|flight| {
+            stable_hash(&(flight.id.to, timeline.setup().algorithm.describe(&*flight.payload)))
+        });
+        let sent = sent.fold(0, u64::wrapping_add);
+        let view = |node| timeline.setup().algorithm.view(timeline.clock().world(), node).fields;
+        let fields = event.actor.map(view).unwrap_or_default();
+        let shown =
+            fields.iter().map(|field| format!("{} = {}", field.name, field.value)).collect();
+        events.push((event, After { sent, state, shown }));
     }
     events
 }
@@ -81,11 +83,17 @@ fn with_the_same_seed_and_no_difference_two_runs_never_part() {
     }
 }
 
-/// An event, and the state that it led to.
-type Happened = (Rc<Event>, u64);
+/// What an event sent, and the state that it led to, as a fingerprint and as its node's view has it.
+struct After {
+    sent: u64,
+    state: u64,
+    shown: Vec<String>,
+}
 
-/// Holds where two runs part against a plain search for the first event that is not the same; says
-/// whether they part.
+type Happened = (Rc<Event>, After);
+
+/// Holds where two runs part against a plain search for the first event that is not the same, as far
+/// as a reader can see. Says whether they part.
 fn check_parting(scenario: &Scenario, difference: Difference, to_us: u64, what: &str) -> bool {
     let mut runs = Runs::new(scenario, difference);
     if runs.pair().play(to_us, 20_000, false) != Ok(Played::There) {
@@ -93,9 +101,10 @@ fn check_parting(scenario: &Scenario, difference: Difference, to_us: u64, what: 
     }
     let other = difference.other(scenario, &scenario.journal).unwrap();
     let (here, there) = (events(scenario, to_us), events(&other.scenario, to_us));
-    let is_same = |(a, state_a): &Happened, (b, state_b): &Happened| {
-        (a.time_us, &a.what, &a.said, a.sent, state_a)
-            == (b.time_us, &b.what, &b.said, b.sent, state_b)
+    let is_same = |(a, after_a): &Happened, (b, after_b): &Happened| {
+        (a.time_us, &a.what, &a.said, a.sent, after_a.sent)
+            == (b.time_us, &b.what, &b.said, b.sent, after_b.sent)
+            && (after_a.state == after_b.state || after_a.shown == after_b.shown)
     };
     let common = here.len().min(there.len());
     let first = here

@@ -68,7 +68,7 @@ impl Watch {
             timeline.record().trace.last().filter(|_| stepped).cloned()
         };
         match (last(here, stepped_here), last(there, stepped_there)) {
-            (Some(a), Some(b)) if is_same_event(&a, &b) => {
+            (Some(a), Some(b)) if is_same_event((here, &a), (there, &b)) => {
                 if let Some((says_here, says_there)) = self.outcomes((here, &a), (there, &b)) {
                     self.parting = Some(Parting {
                         time_us: a.time_us,
@@ -118,14 +118,14 @@ impl Watch {
     }
 }
 
-/// Whether the same happens, at the same moment.
-fn is_same_event(a: &Event, b: &Event) -> bool {
+/// Whether the same happens, at the same moment. Messages may differ in what their words leave out.
+fn is_same_event((here, a): (&Timeline, &Event), (there, b): (&Timeline, &Event)) -> bool {
     let says =
         |message: &Option<Flight>| message.as_ref().map(|flight| flight.payload.fingerprint());
     a.time_us == b.time_us
         && a.what == b.what
         && a.actor == b.actor
-        && says(&a.message) == says(&b.message)
+        && (says(&a.message) == says(&b.message) || sentence(here, a) == sentence(there, b))
 }
 
 /// The recipient and content hash of each message that the last event sent.
