@@ -73,7 +73,7 @@ readerTest('progress goes to another browser as a file, and is added to what is 
   // The count is of the cores, and `figure-8` stands in a deep dive.
   assert.match(await says(other.page).textContent(), /^2 of/);
   const kept = await other.page.evaluate((name) => JSON.parse(localStorage.getItem(name)), NAME);
-  assert.deepEqual(kept.answers, { 'two-of-five': 1, 'two-of-five:missed': 0 });
+  assert.deepEqual(kept.answers, { 'two-of-five': 1, 'two-of-five:first': 1, 'two-of-five:missed': 0 });
   assert.deepEqual(Object.keys(kept.reached).sort(), ['crash', 'figure-8', 'two-leaders']);
   await load(other.page, saved);
   await news(other.page).getByText('It held nothing new.').waitFor();
